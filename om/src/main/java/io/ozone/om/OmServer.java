@@ -304,6 +304,7 @@ public final class OmServer implements AutoCloseable {
                     blocks,
                     locations,
                     tokens,
+                    OmSettings.defaultReplication(settings),
                     service::countKeyCalls);
             work.describe(metrics);
             ExecutorService rewriteThreads = DaemonThreads.pool("om-rewrites", REWRITE_THREADS);

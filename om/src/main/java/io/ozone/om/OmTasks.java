@@ -212,7 +212,7 @@ final class OmTasks {
         }
     }
 
-    /** False while SCM does not answer. */
+    /** False while SCM does not answer, which the rewriter's status then reports. */
     private static boolean holds(ScmCalls scm, Predicate<RewriteConditions> test) {
         return scm.rewriteConditions()
                 .thenApply(test::test)

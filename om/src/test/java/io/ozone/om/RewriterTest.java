@@ -199,6 +199,22 @@ class RewriterTest extends OneOmTest {
     }
 
     @Test
+    void noAppendGivesARedundantKeyAnEndWithOneReplica() {
+        long generation = client.put(V, B, "key", LONG).getUpdateId();
+        OpenedKey opened = client.open(OmCaller.opening(V, B, "key").setReplication(Commands.ONE));
+        Block added = opened.getBlocks(0).getBlock().toBuilder()
+                .setLength(LONG)
+                .setBcsid(7)
+                .build();
+
+        assertThat(client.refused(OmCommand.newBuilder()
+                        .setCommitKey(Commands.commit(V, B, "key", opened.getSession(), added)
+                                .setAppend(true)
+                                .setCondition(Condition.newBuilder().setUpdateId(generation)))))
+                .isEqualTo(ErrorCode.INVALID_ARGUMENT);
+    }
+
+    @Test
     void noConversionGivesUpTheSurvivalOfAZone() {
         scm.conditions = scm.conditions.toBuilder()
                 .setExpectedDatanodes(15)
@@ -316,8 +332,10 @@ class RewriterTest extends OneOmTest {
         restartAfter(om::close);
         client.put(V, "scratch", "new", 100);
         om.runTask(OmTasks.REWRITE_PASSES);
-        assertThat(status().getPassesList()).as("on one datanode").isEmpty();
+        assertThat(key("old").getReplication()).as("on one datanode").isEqualTo(Commands.ONE);
+        assertThat(status().getObstacle()).contains("still have one replica", "needs 3 datanodes");
         scm.conditions = grown;
+        assertThat(status().getPassesCount()).isOne();
         om.runTask(OmTasks.REWRITE_PASSES);
         om.runTask(OmTasks.REWRITE_PASSES);
 

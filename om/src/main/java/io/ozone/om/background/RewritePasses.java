@@ -35,7 +35,6 @@ public final class RewritePasses implements PeriodicTasks.Task {
     private static final int COMMAND_WORK = 300;
 
     private final Proposals proposals;
-
     private final LongSupplier millis;
     private final Predicate<Replication> fits;
     private final NoteDefaultReplicationCommand defaults;
@@ -50,11 +49,9 @@ public final class RewritePasses implements PeriodicTasks.Task {
             Replication serverDefault,
             long leastStriped,
             Predicate<Replication> fits) {
-        this.fits = fits;
-
         this.proposals = proposals;
-
         this.millis = millis;
+        this.fits = fits;
         this.defaults = NoteDefaultReplicationCommand.newBuilder()
                 .setReplication(serverDefault)
                 .setLeastStripedLength(leastStriped)

@@ -4,12 +4,14 @@ import io.ozone.common.erasure.Schemes;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
+import io.ozone.kv.Tx;
 import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.KeyRow;
 import io.ozone.wire.om.RewritePass;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What each kind of {@link RewritePass} makes of a row. */
 public final class Passes {
-    /** Converts the keys with one replica in buckets that use OM's default. No quota holds it up. */
+    /** Converts the keys with one replica, unless their bucket asks for one. No quota holds it up. */
     public static final String PROTECT = "#protect";
 
     /** Marks the blocks in sparse containers. */
@@ -53,10 +55,30 @@ public final class Passes {
         boolean isMeant = row.getObjectId() > bucket.getObjectId()
                 && row.getObjectId() < pass.getNumber()
                 && (!pass.getName().equals(PROTECT)
-                        || (!bucket.hasReplication() && row.getReplication().equals(Schemes.ONE_COPY)));
+                        || (row.getReplication().equals(Schemes.ONE_COPY)
+                                && !bucket.getReplication().equals(Schemes.ONE_COPY)));
         return isMeant
                 ? new Conversion(pass.getReplication(), pass.getLeastStripedLength()).of(stored, bucket, row)
                 : row;
+    }
+
+    /** A row has come to a new place, perhaps behind a conversion's position. That conversion needs another round. */
+    static void noteArrival(Tx stored, KeyRow name, Key row) {
+        if (name.getRow().isEmpty()) {
+            return;
+        }
+        for (String passName : List.of(PROTECT, Rows.bucketOf(name.getRow()))) {
+            stored.get(OmTables.REWRITE_PASSES, passName)
+                    .filter(pass -> !pass.getRoundConverted()
+                            && KeyRows.bucket(stored, name)
+                                    .filter(bucket ->
+                                            !apply(stored, pass, bucket, row).equals(row))
+                                    .isPresent())
+                    .ifPresent(pass -> stored.put(
+                            OmTables.REWRITE_PASSES,
+                            passName,
+                            pass.toBuilder().setRoundConverted(true).build()));
+        }
     }
 
     private static Key sweep(Reader stored, List<Long> sparse, Bucket bucket, Key row) {

@@ -50,11 +50,15 @@ public record Rewrite(Block source, Optional<Replication> target, Block settled)
         boolean lengthsDiffer = Directories.areIn(bucket.get()) && shared.getLive() + shared.getSaved() > 1;
         Optional<Block> whole = lengthsDiffer ? findLongest(name, source, shared) : Optional.of(source);
         // The length determines where the bytes of the last stripe lie, so a shorter row would misread a new code.
-        boolean mayConvert = converts && chooses && !(lengthsDiffer && Schemes.isStriped(row.getReplication()));
+        boolean codeWaits = lengthsDiffer && Schemes.isStriped(row.getReplication());
+        // A block with one replica must not wait that long for its protection.
+        Replication meanwhile =
+                source.getReplication().equals(Schemes.ONE_COPY) ? Schemes.THREE_COPIES : source.getReplication();
+        Replication target =
+                !converts || !chooses ? source.getReplication() : codeWaits ? meanwhile : row.getReplication();
         return new Rewrite(
                 whole.orElse(source),
-                whole.filter(any -> mayConvert || moves)
-                        .map(any -> mayConvert ? row.getReplication() : source.getReplication()),
+                whole.map(any -> target).filter(any -> moves || !target.equals(source.getReplication())),
                 settled);
     }
 

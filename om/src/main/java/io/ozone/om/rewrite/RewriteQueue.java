@@ -87,6 +87,9 @@ public record RewriteQueue(Tx tx, Stamp stamp) implements Tx {
 
     private <K> void follow(Table<K, ?> table, K row, Key after) {
         Key before = tx.get(table, row).map(Key.class::cast).orElse(Key.getDefaultInstance());
+        if (after.hasReplication() && after.getObjectId() != before.getObjectId()) {
+            Passes.noteArrival(tx, KeyRows.of(table, (String) row), after);
+        }
         Marked old = Marked.in(before);
         Marked now = Marked.in(after);
         if (old.blocks == 0 && now.blocks == 0) {

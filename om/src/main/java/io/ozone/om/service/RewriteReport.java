@@ -1,5 +1,6 @@
 package io.ozone.om.service;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Units;
 import io.ozone.kv.Reader;
@@ -10,10 +11,12 @@ import io.ozone.om.rewrite.Targets;
 import io.ozone.om.state.Counters;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
+import io.ozone.wire.Replication;
 import io.ozone.wire.om.RewriteBacklog;
 import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.RewriteStatus;
 import io.ozone.wire.scm.RewriteConditions;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Says what waits for the rewriter, and why. */
 @NullMarked
-record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress) {
+record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress, Replication serverDefault) {
     private static final int MOST_LISTED = 100;
 
     /** Why no block may be rewritten now. */
@@ -50,7 +53,17 @@ record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress
         long bytes = backlogs.stream().mapToLong(RewriteBacklog::getBytes).sum();
         long rewritten = Counters.get(rows, OmTables.REWRITTEN_BYTES);
         long rate = progress.rate(rewritten, !backlogs.isEmpty());
-        List<RewritePass> passes = Passes.running(rows);
+        List<RewritePass> passes = new ArrayList<>(Passes.running(rows));
+        // "Nothing waits" would tell the operator that the old keys are safe.
+        boolean unprotected =
+                rows.contains(OmTables.META, OmTables.DEFAULT_IS_ONE) && !serverDefault.equals(Schemes.ONE_COPY);
+        if (unprotected) {
+            passes.addFirst(RewritePass.newBuilder()
+                    .setName(Passes.PROTECT)
+                    .setReplication(serverDefault)
+                    .setBegunMillis(nowMillis)
+                    .build());
+        }
         boolean stillMarks = passes.stream().anyMatch(pass -> !pass.hasLeft());
         RewriteStatus.Builder status = RewriteStatus.newBuilder()
                 .setPaused(rows.contains(OmTables.META, OmTables.REWRITES_PAUSED))
@@ -68,7 +81,7 @@ record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress
                 .limit(MOST_LISTED)
                 .forEach(pass ->
                         status.addPasses(pass.toBuilder().clearPosition().clearContainers()));
-        if (backlogs.isEmpty()) {
+        if (backlogs.isEmpty() && passes.isEmpty()) {
             return status.build();
         }
         Optional<RewriteConditions> known = Optional.empty();
@@ -76,10 +89,15 @@ record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress
             RewriteConditions conditions = scm.get();
             known = Optional.of(conditions);
             status.setObstacle(findObstacle(rows, conditions)
+                    .or(() -> Targets.findObstacle(serverDefault, conditions)
+                            .filter(any -> unprotected)
+                            .map(reason -> "Older keys still have one replica: " + reason))
                     .orElse(
-                            status.getWorkers() == 0
-                                    ? "No S3 gateway asks for work. Gateways do the copying: start one, and check ozone.s3g.rewrite.bandwidth"
-                                    : progress.obstacle()));
+                            backlogs.isEmpty()
+                                    ? ""
+                                    : status.getWorkers() == 0
+                                            ? "No S3 gateway asks for work. Gateways do the copying: start one, and check ozone.s3g.rewrite.bandwidth"
+                                            : progress.obstacle()));
         } catch (OzoneException e) {
             status.setObstacle(String.valueOf(e.getMessage()));
         }

@@ -25,6 +25,7 @@ import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Pipeline;
+import io.ozone.wire.Replication;
 import io.ozone.wire.om.BlockReplacement;
 import io.ozone.wire.om.FailedRewrite;
 import io.ozone.wire.om.FinishRewritesReply;
@@ -67,6 +68,7 @@ public final class RewriteWork {
     private final BlockSource blocks;
     private final ContainerLocations locations;
     private final BlockTokens tokens;
+    private final Replication serverDefault;
     private final RewriteProgress progress;
 
     /** @param clientCalls the number of reads and writes of keys so far */
@@ -77,6 +79,7 @@ public final class RewriteWork {
             BlockSource blocks,
             ContainerLocations locations,
             BlockTokens tokens,
+            Replication serverDefault,
             LongSupplier clientCalls) {
         this.proposals = proposals;
         this.search = search;
@@ -84,6 +87,7 @@ public final class RewriteWork {
         this.blocks = blocks;
         this.locations = locations;
         this.tokens = tokens;
+        this.serverDefault = serverDefault;
         this.progress = new RewriteProgress(Clock.SYSTEM, clientCalls);
     }
 
@@ -189,7 +193,8 @@ public final class RewriteWork {
 
     RewriteStatus status(long nowMillis) {
         try (Snapshot rows = proposals.rows()) {
-            return new RewriteReport(rows, search, progress).status(() -> join(scm.rewriteConditions()), nowMillis);
+            return new RewriteReport(rows, search, progress, serverDefault)
+                    .status(() -> join(scm.rewriteConditions()), nowMillis);
         }
     }
 

@@ -96,8 +96,9 @@ final class Appending {
                     ErrorCode.ATOMIC_WRITE_CONFLICT, "'" + name + "' is a directory, or a file that is being written");
         }
         if (added.getLength() == 0
-                || (old.getReplication().equals(Schemes.ONE_COPY)
-                        && !added.getReplication().equals(Schemes.ONE_COPY))
+                // Other replications may differ, since the rewriter makes them equal.
+                || old.getReplication().equals(Schemes.ONE_COPY)
+                        != added.getReplication().equals(Schemes.ONE_COPY)
                 || !withoutNonce(old).equals(withoutNonce(added))
                 || !Collections.disjoint(ids(old), ids(added))) {
             throw new Refusal(
