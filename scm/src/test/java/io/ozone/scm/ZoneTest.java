@@ -316,6 +316,23 @@ class ZoneTest {
     }
 
     @Test
+    void theBalancerStillMovesACodeThatDependsOnOneZone() {
+        start("aaaabbbc");
+        scm.cluster.die(scm.datanode(0));
+        scm.live(LONG);
+        fill(Schemes.parse("rs-4-2"), 20);
+        scm.cluster.comeBack(scm.datanode(0));
+        scm.live(LONG);
+
+        scm.balancer(
+                ReplicationManagerRequest.Action.START,
+                BalancerOptions.newBuilder().setThreshold(1));
+        scm.live(LONG);
+
+        assertThat(scm.datanode(0).replicas).isNotEmpty();
+    }
+
+    @Test
     void aWriterThatHasFailedTwiceInOneZoneFallsBack() {
         start("aaaabbbbcccc");
         scm.live(SHORT);

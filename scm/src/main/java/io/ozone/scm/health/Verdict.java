@@ -53,6 +53,11 @@ public record Verdict(
         return health == ContainerHealth.CONTAINER_HEALTHY;
     }
 
+    /** Also true while only more datanodes could improve its spread over the zones. */
+    public boolean needsNoRepair() {
+        return isHealthy() || (health == ContainerHealth.CONTAINER_MIS_REPLICATED && missing() == 0);
+    }
+
     /** Whether blocks may be lost, so that each replica that is left may be the last one with some. */
     public boolean isAtRisk() {
         return health == ContainerHealth.CONTAINER_MISSING

@@ -69,7 +69,7 @@ public final class Moves {
     public long movableBytes(long containerId, String source) {
         boolean settled = space.container(containerId)
                         .filter(row -> row.getState() == ContainerState.CONTAINER_CLOSED
-                                && health.check(row).isHealthy())
+                                && health.check(row).needsNoRepair())
                         .isPresent()
                 && health.replicas(containerId).stream()
                         .allMatch(replica -> replica.health() == NodeHealth.HEALTHY

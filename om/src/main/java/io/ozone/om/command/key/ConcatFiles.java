@@ -3,9 +3,7 @@ package io.ozone.om.command.key;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
-import io.ozone.om.rewrite.Passes;
 import io.ozone.om.state.Namespace;
-import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.om.tree.VacatedNames;
@@ -43,12 +41,6 @@ public final class ConcatFiles {
                 throw new Refusal(ErrorCode.INVALID_ARGUMENT, "File '" + path + "' is named twice");
             }
             Key source = ClosedFiles.require(tx, bucket, path);
-            // The pass that protects the older keys would not look at a newer file.
-            boolean escapes = source.getReplication().equals(Schemes.ONE_COPY)
-                    && tx.contains(OmTables.REWRITE_PASSES, Passes.PROTECT);
-            if (joined.getBlocksCount() == 0 && !escapes) {
-                joined.setReplication(source.getReplication());
-            }
             add(joined, blocks, path, source);
             // Its blocks stay.
             removal.delete(path, source.toBuilder().clearBlocks().build());
@@ -60,6 +52,9 @@ public final class ConcatFiles {
     }
 
     private static void add(Key.Builder joined, Set<BlockId> blocks, String path, Key source) {
+        if (joined.getBlocksCount() == 0) {
+            joined.setReplication(source.getReplication());
+        }
         if (source.getBlocksCount() > 0 && !source.getReplication().equals(joined.getReplication())) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
