@@ -2,7 +2,6 @@ package io.ozone.om;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ozone.common.error.ErrorCode;
 import io.ozone.om.rewrite.KeyRows;
 import io.ozone.om.rewrite.Passes;
 import io.ozone.om.rewrite.Rewrite;
@@ -68,7 +67,7 @@ class ProtectionTest {
     }
 
     @Test
-    void noNewerFileTakesOverBlocksWithOneReplica() {
+    void aNewerFileThatTakesOverOlderBlocksIsConverted() {
         replica.must(Commands.of(Commands.bucket(V, B).setLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED)));
         put("old", Commands.ONE, replica.block(5));
         noteDefault(Commands.THREE);
@@ -76,9 +75,14 @@ class ProtectionTest {
         OmCommand.Builder concat = OmCommand.newBuilder();
         concat.getConcatFilesBuilder().setVolume(V).setBucket(B).setPath("new").addSourcePath("old");
 
-        assertThat(replica.refused(concat.build())).isEqualTo(ErrorCode.INVALID_ARGUMENT);
-        finishPass();
         replica.must(concat.build());
+
+        assertThat(rows().values()).singleElement().satisfies(joined -> {
+            assertThat(joined.getReplication()).isEqualTo(Commands.THREE);
+            assertThat(joined.getBlocks(0).getReplication()).isEqualTo(Commands.ONE);
+            assertThat(joined.getBlocks(0).getConverting()).isTrue();
+        });
+        assertThat(replica.violations()).isEmpty();
     }
 
     @Test

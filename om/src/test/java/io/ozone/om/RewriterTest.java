@@ -70,6 +70,7 @@ class RewriterTest extends OneOmTest {
                 .takeRewrites(TakeRewritesRequest.newBuilder()
                         .setWorker(worker)
                         .setBytes(1 << 30)
+                        .setYieldingBytes(1 << 30)
                         .build());
     }
 
@@ -211,7 +212,7 @@ class RewriterTest extends OneOmTest {
                         .setCommitKey(Commands.commit(V, B, "key", opened.getSession(), added)
                                 .setAppend(true)
                                 .setCondition(Condition.newBuilder().setUpdateId(generation)))))
-                .isEqualTo(ErrorCode.INVALID_ARGUMENT);
+                .isEqualTo(ErrorCode.ATOMIC_WRITE_CONFLICT);
     }
 
     @Test

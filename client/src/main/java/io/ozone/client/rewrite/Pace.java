@@ -5,23 +5,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Slows the rewriter down, in steps of about a chunk. It keeps to a bandwidth. While clients are active it also rests
- * several times as long as it works, because a fixed bandwidth is still too much for slow or busy machines.
+ * Slows the rewriter down, in steps of about a chunk. It keeps to a bandwidth. While clients are active, that
+ * follows the number of cores, and it also rests several times as long as it works, for slow disks and busy machines.
  * Thread-safe.
  */
 final class Pace {
     private static final int REST_TO_WORK = 4;
 
+    /** A copy costs CPU time in the gateway and in several datanodes, and clients' slowest calls wait for it. */
+    private static final long YIELDING_BYTES_PER_CORE = 1 << 20;
+
     /** A step that has waited for a timeout has loaded nobody. */
     private static final long LONGEST_REST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final double nanosPerByte;
+    private final long bytesPerSecond;
     private long freeNanos = System.nanoTime();
     private volatile boolean yields;
     private volatile long rested = System.nanoTime();
 
     Pace(long bytesPerSecond) {
-        this.nanosPerByte = 1e9 / bytesPerSecond;
+        this.bytesPerSecond = bytesPerSecond;
+    }
+
+    long bytesPerSecond(boolean yielding) {
+        return yielding
+                ? Math.min(
+                        bytesPerSecond,
+                        YIELDING_BYTES_PER_CORE * Runtime.getRuntime().availableProcessors())
+                : bytesPerSecond;
     }
 
     /** @param toClients only for a batch that one thread copies */
@@ -33,6 +44,7 @@ final class Pace {
     /** After a step that has copied so many bytes. Fails when the thread is interrupted. */
     void after(long bytes) {
         long now = System.nanoTime();
+        double nanosPerByte = 1e9 / bytesPerSecond(yields);
         long until;
         synchronized (this) {
             freeNanos = (freeNanos - now > 0 ? freeNanos : now) + (long) (bytes * nanosPerByte);

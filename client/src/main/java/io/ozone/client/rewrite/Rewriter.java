@@ -47,11 +47,7 @@ public final class Rewriter implements AutoCloseable {
     private static final long BATCH_BYTES = 256 << 20;
     private static final long AFTER_FAILURE_MILLIS = 5_000;
 
-    /** A batch that yields to clients is about so many times slower. A pause takes effect only after the batch. */
-    private static final int YIELDING_SLOWDOWN = 20;
-
     private final long id = new SecureRandom().nextLong();
-    private final long batchBytes;
     private final Channels channels;
     private final LeaderCalls om;
     private final Datanodes datanodes;
@@ -61,7 +57,6 @@ public final class Rewriter implements AutoCloseable {
             .setDaemon(true)
             .build());
     private BlockCopy.Failures failures = new BlockCopy.Failures();
-    private boolean yielded;
 
     /** One job of a batch, with what has become of it. */
     private static final class Task {
@@ -80,7 +75,6 @@ public final class Rewriter implements AutoCloseable {
     }
 
     private Rewriter(Settings settings, @Nullable Credentials own, long bytesPerSecond) {
-        batchBytes = BATCH_SECONDS * Math.min(BATCH_BYTES / BATCH_SECONDS, bytesPerSecond);
         channels = new Channels(own);
         om = new LeaderCalls(
                 "OM",
@@ -131,13 +125,13 @@ public final class Rewriter implements AutoCloseable {
     private long runBatch() {
         TakeRewritesRequest request = TakeRewritesRequest.newBuilder()
                 .setWorker(id)
-                .setBytes(yielded ? batchBytes / YIELDING_SLOWDOWN : batchBytes)
+                .setBytes(batchBytes(false))
+                .setYieldingBytes(batchBytes(true))
                 .addAllExcludeDatanodes(failures.datanodes())
                 .addAllExcludePipelines(failures.pipelines())
                 .build();
         failures = new BlockCopy.Failures();
         RewriteBatch batch = call(stub -> stub.takeRewrites(request));
-        yielded = batch.getYields();
         if (batch.getJobsCount() == 0) {
             return batch.getWaitMillis();
         }
@@ -150,6 +144,11 @@ public final class Rewriter implements AutoCloseable {
         FinishRewritesRequest results = results(batch.getLease(), tasks);
         call(stub -> stub.finishRewrites(results));
         return results.getCommand().getReplacementsCount() == 0 ? AFTER_FAILURE_MILLIS : 0;
+    }
+
+    /** A pause takes effect only after the batch. */
+    private long batchBytes(boolean yields) {
+        return BATCH_SECONDS * Math.min(BATCH_BYTES / BATCH_SECONDS, pace.bytesPerSecond(yields));
     }
 
     private void prove(Task task) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What each kind of {@link RewritePass} makes of a row. */
@@ -62,23 +63,37 @@ public final class Passes {
                 : row;
     }
 
+    /** Returns the row as the running conversions of its bucket will leave it. */
+    public static Key converted(Reader stored, Bucket bucket, String bucketRow, Key row) {
+        Key converted = row;
+        for (RewritePass pass : conversionsOf(stored, bucketRow)) {
+            converted = apply(stored, pass, bucket, converted);
+        }
+        return converted;
+    }
+
     /** A row has come to a new place, perhaps behind a conversion's position. That conversion needs another round. */
     static void noteArrival(Tx stored, KeyRow name, Key row) {
         if (name.getRow().isEmpty()) {
             return;
         }
-        for (String passName : List.of(PROTECT, Rows.bucketOf(name.getRow()))) {
-            stored.get(OmTables.REWRITE_PASSES, passName)
-                    .filter(pass -> !pass.getRoundConverted()
-                            && KeyRows.bucket(stored, name)
-                                    .filter(bucket ->
-                                            !apply(stored, pass, bucket, row).equals(row))
-                                    .isPresent())
-                    .ifPresent(pass -> stored.put(
-                            OmTables.REWRITE_PASSES,
-                            passName,
-                            pass.toBuilder().setRoundConverted(true).build()));
+        for (RewritePass pass : conversionsOf(stored, Rows.bucketOf(name.getRow()))) {
+            if (!pass.getRoundMoved()
+                    && KeyRows.bucket(stored, name)
+                            .filter(bucket -> !apply(stored, pass, bucket, row).equals(row))
+                            .isPresent()) {
+                stored.put(
+                        OmTables.REWRITE_PASSES,
+                        pass.getName(),
+                        pass.toBuilder().setRoundMoved(true).build());
+            }
         }
+    }
+
+    private static List<RewritePass> conversionsOf(Reader stored, String bucketRow) {
+        return Stream.of(PROTECT, bucketRow)
+                .flatMap(name -> stored.get(OmTables.REWRITE_PASSES, name).stream())
+                .toList();
     }
 
     private static Key sweep(Reader stored, List<Long> sparse, Bucket bucket, Key row) {

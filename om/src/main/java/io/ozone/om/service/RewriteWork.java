@@ -107,7 +107,8 @@ public final class RewriteWork {
                 if (RewriteReport.findObstacle(rows, conditions).isPresent()) {
                     return batch.setWaitMillis(WAITING_MILLIS).build();
                 }
-                found = search.next(new RememberedRows(rows), request.getWorker(), request.getBytes(), conditions);
+                long bytes = batch.getYields() ? request.getYieldingBytes() : request.getBytes();
+                found = search.next(new RememberedRows(rows), request.getWorker(), bytes, conditions);
             }
             if (!found.settled.isEmpty()) {
                 submit(OmCommand.newBuilder()

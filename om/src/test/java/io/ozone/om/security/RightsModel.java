@@ -334,7 +334,7 @@ final class RightsModel {
                     .build();
         }
         if (row instanceof RewritePass pass) {
-            return pass.toBuilder().clearRoundConverted().build();
+            return pass.toBuilder().clearRoundMoved().build();
         }
         if (row instanceof Bucket || row instanceof Volume) {
             Message.Builder rest = ((Message) row).toBuilder();

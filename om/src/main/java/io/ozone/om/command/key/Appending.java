@@ -96,14 +96,19 @@ final class Appending {
                     ErrorCode.ATOMIC_WRITE_CONFLICT, "'" + name + "' is a directory, or a file that is being written");
         }
         if (added.getLength() == 0
-                // Other replications may differ, since the rewriter makes them equal.
-                || old.getReplication().equals(Schemes.ONE_COPY)
-                        != added.getReplication().equals(Schemes.ONE_COPY)
+                || (old.getReplication().equals(Schemes.ONE_COPY)
+                        && !added.getReplication().equals(Schemes.ONE_COPY))
                 || !withoutNonce(old).equals(withoutNonce(added))
                 || !Collections.disjoint(ids(old), ids(added))) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
                     "An append to key " + name + " needs new data, with the key's replication and encryption");
+        }
+        if (added.getReplication().equals(Schemes.ONE_COPY)
+                && !old.getReplication().equals(Schemes.ONE_COPY)) {
+            throw new Refusal(
+                    ErrorCode.ATOMIC_WRITE_CONFLICT,
+                    "Key " + name + " has more than one replica now, and the new data has one. Append it again");
         }
         if (old.getBlocksCount() + added.getBlocksCount() > MAX_PARTS) {
             throw tooMany(name, MAX_PARTS + " blocks");

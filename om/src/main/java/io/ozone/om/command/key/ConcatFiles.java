@@ -3,8 +3,10 @@ package io.ozone.om.command.key;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
+import io.ozone.om.rewrite.Passes;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Refusal;
+import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.om.tree.VacatedNames;
 import io.ozone.raft.state.Stamp;
@@ -30,7 +32,9 @@ public final class ConcatFiles {
         ConcatFilesCommand command = whole.getConcatFiles();
         Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
         Key file = ClosedFiles.require(tx, bucket, command.getPath());
-        Key.Builder joined = ClosedFiles.reopen(bucket, file, stamp);
+        // A running conversion would not look for the blocks of an older file in a newer one.
+        String bucketRow = Rows.bucket(command.getVolume(), command.getBucket());
+        Key.Builder joined = ClosedFiles.reopen(bucket, Passes.converted(tx, bucket, bucketRow, file), stamp);
         TreeTx.of(tx).keepEmptyDirectories();
         Removal removal = new Removal(tx, stamp, whole.getCaller(), bucket, bucket.getOwner(), false);
         Set<String> named = new HashSet<>(Set.of(command.getPath()));
@@ -41,7 +45,7 @@ public final class ConcatFiles {
                 throw new Refusal(ErrorCode.INVALID_ARGUMENT, "File '" + path + "' is named twice");
             }
             Key source = ClosedFiles.require(tx, bucket, path);
-            add(joined, blocks, path, source);
+            add(joined, blocks, path, Passes.converted(tx, bucket, bucketRow, source));
             // Its blocks stay.
             removal.delete(path, source.toBuilder().clearBlocks().build());
             VacatedNames.add(tx, stamp, whole, bucket, path);

@@ -73,8 +73,12 @@ public final class ContinuePass {
 
     private static void endRound(Tx tx, Stamp stamp, RewritePass.Builder pass) {
         boolean converted = pass.getRoundConverted();
-        boolean waits = !pass.getRoundLeft().equals(LeftRows.getDefaultInstance());
-        pass.setLeft(pass.getRoundLeft()).clearRoundLeft().clearRoundConverted().clearPosition();
+        boolean waits = pass.getRoundMoved() || !pass.getRoundLeft().equals(LeftRows.getDefaultInstance());
+        pass.setLeft(pass.getRoundLeft())
+                .clearRoundLeft()
+                .clearRoundConverted()
+                .clearRoundMoved()
+                .clearPosition();
         if (pass.getName().equals(Passes.SWEEP)) {
             tx.put(OmTables.REWRITE_PASSES, pass.getName(), pass.setEnded(true).build());
         } else if (converted || waits) {

@@ -41,7 +41,8 @@ final class RewriteFiguresIT {
     private static final int OBJECT_BYTES = 4 << 20;
     private static final int OBJECTS = Integer.getInteger("figures.objects", 300);
     private static final Duration PHASE = Duration.ofSeconds(Integer.getInteger("figures.seconds", 4));
-    private static final int PAIRS = 3;
+    private static final Duration WARM_UP = Duration.ofSeconds(90);
+    private static final int PAIRS = 4;
 
     /** Gateways ask for work each second, and finish their batches after a pause. */
     private static final Duration SWITCH = Duration.ofSeconds(3);
@@ -66,6 +67,7 @@ final class RewriteFiguresIT {
             client.createBucket("s3v", "clients", BucketOptions.DEFAULT);
             client.setS3Secret(USER.accessKeyId(), USER.secretAccessKey(), "");
             client.bucket("s3v", "clients").put("read", ByteBuffer.wrap(SMALL), PutOptions.DEFAULT);
+            warmUp(client, cluster.s3Endpoints().getFirst(), rewrites);
             for (int gateways : List.of(3, 1)) {
                 cluster.all(Role.GATEWAY).subList(gateways, 3).forEach(Daemon::stop);
                 rewrites.setPaused(true);
@@ -73,6 +75,18 @@ final class RewriteFiguresIT {
                 measureClients(cluster.s3Endpoints().getFirst(), rewrites, gateways);
                 measureRate(rewrites, gateways);
             }
+        }
+    }
+
+    /** The compilers of eight new JVMs would otherwise take a third of two cores, and most of it for the rewriter. */
+    private static void warmUp(OzoneClient client, URI endpoint, Rewrites rewrites) throws Exception {
+        queue(client, "warm");
+        rewrites.awaitCopied();
+        try (S3Connection writer = new S3Connection(endpoint, USER);
+                S3Connection reader = new S3Connection(endpoint, USER);
+                Load _ = load(writer, SdkHttpMethod.PUT, "/clients/written", SMALL);
+                Load _ = load(reader, SdkHttpMethod.GET, "/clients/read", new byte[0])) {
+            Figures.pass(WARM_UP);
         }
     }
 
@@ -95,7 +109,7 @@ final class RewriteFiguresIT {
                 S3Connection reader = new S3Connection(endpoint, USER);
                 Load writes = load(writer, SdkHttpMethod.PUT, "/clients/written", SMALL);
                 Load reads = load(reader, SdkHttpMethod.GET, "/clients/read", new byte[0])) {
-            // For the compilers, and until the gateways have noticed the work.
+            // Until the gateways have noticed the work.
             rewrites.setPaused(false);
             Figures.pass(PHASE.multipliedBy(3));
             for (int pair = 0; pair < PAIRS; pair++) {
