@@ -33,10 +33,10 @@ class RedundancyTest {
     private List<String> holders;
 
     private BlockId written;
+    private Settings settings =
+            Settings.defaults().with(ScmSettings.CONTAINER_SIZE, 1000).with(ScmSettings.CREATE_FACTOR_ONE, false);
 
     private void start(int datanodes, String scheme) {
-        Settings settings =
-                Settings.defaults().with(ScmSettings.CONTAINER_SIZE, 1000).with(ScmSettings.CREATE_FACTOR_ONE, false);
         scm = new SimulatedScm(directory.resolve("scm.db"), settings, datanodes, new Random(1));
         scm.live(SHORT);
         BlockLocation block = scm.awaitBlock(Schemes.parse(scheme));
@@ -125,6 +125,14 @@ class RedundancyTest {
         scm.restart();
         scm.live(SHORT);
         assertThat(scm.repairs().getWaiting()).isTrue();
+    }
+
+    @Test
+    void anErasureCodeNeedsAllItsDatanodesForWritesAtVersionThree() {
+        settings = settings.with(ScmSettings.INITIAL_VERSION, 3);
+        start(5, "rs-3-2");
+
+        assertThat(harms(List.of(), holders.subList(0, 1))).containsExactly("stripes, lasting");
     }
 
     @Test
