@@ -47,6 +47,9 @@ public final class Rewriter implements AutoCloseable {
     private static final long BATCH_BYTES = 256 << 20;
     private static final long AFTER_FAILURE_MILLIS = 5_000;
 
+    /** With one thread that rests, a batch is about so many times slower. */
+    private static final int YIELDING_SLOWDOWN = 20;
+
     private final long id = new SecureRandom().nextLong();
     private final Channels channels;
     private final LeaderCalls om;
@@ -148,7 +151,8 @@ public final class Rewriter implements AutoCloseable {
 
     /** A pause takes effect only after the batch. */
     private long batchBytes(boolean yields) {
-        return BATCH_SECONDS * Math.min(BATCH_BYTES / BATCH_SECONDS, pace.bytesPerSecond(yields));
+        long unhindered = Math.min(BATCH_BYTES / BATCH_SECONDS, pace.bytesPerSecond(false));
+        return BATCH_SECONDS * (yields ? Math.min(unhindered / YIELDING_SLOWDOWN, pace.bytesPerSecond(true)) : unhindered);
     }
 
     private void prove(Task task) {

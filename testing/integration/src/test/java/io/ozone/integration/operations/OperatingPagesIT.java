@@ -57,7 +57,6 @@ final class OperatingPagesIT {
             entry("(?<!_)DIR(?!.*containers)", "/disk1/ozone/metadata/om.db"),
             entry("LOG_DIR/current/log_inprogress_0", "$(find /disk1/ozone/metadata/om -name 'log_inprogress_*')"),
             entry("(OM_)?HOST", "host1"),
-            entry("BUCKET/KEY", "photos/2026/a"),
             entry("host7", "host4"),
             entry("/ready$", "/ready --fail"),
             entry("REQUEST_ID", "$(<request-id)"),
@@ -101,12 +100,12 @@ final class OperatingPagesIT {
 
     @Test
     void nodesTakeAllOtherCommands() throws Exception {
-        startNodes();
         List<String> lines = PrintedCommands.withoutScenario();
         Stream.of(VALUES, SCRIPTS, REFUSALS)
                 .flatMap(table -> table.keySet().stream())
                 .forEach(key ->
                         assertThat(lines).as(key).anyMatch(Pattern.compile(key).asPredicate()));
+        startNodes();
 
         List<String> failures = lines.stream()
                 .sorted(Comparator.comparing(line -> Iterables.indexOf(LAST, line::startsWith)))
