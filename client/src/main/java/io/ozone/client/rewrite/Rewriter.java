@@ -152,7 +152,8 @@ public final class Rewriter implements AutoCloseable {
     /** A pause takes effect only after the batch. */
     private long batchBytes(boolean yields) {
         long unhindered = Math.min(BATCH_BYTES / BATCH_SECONDS, pace.bytesPerSecond(false));
-        return BATCH_SECONDS * (yields ? Math.min(unhindered / YIELDING_SLOWDOWN, pace.bytesPerSecond(true)) : unhindered);
+        return BATCH_SECONDS
+                * (yields ? Math.min(unhindered / YIELDING_SLOWDOWN, pace.bytesPerSecond(true)) : unhindered);
     }
 
     private void prove(Task task) {

@@ -12,6 +12,7 @@ import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.client.UploadOptions;
 import io.ozone.client.VolumeOptions;
+import io.ozone.client.rewrite.Rewriter;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,11 +52,22 @@ final class MixedKeysIT {
     private final Map<String, Long> written = new TreeMap<>();
     private long lastWrite;
 
+    /** In place of the gateway's, so that keys can have their code before their blocks do. */
+    private Rewriter rewriter;
+
+    @AfterEach
+    void stopRewriter() {
+        if (rewriter != null) {
+            rewriter.close();
+        }
+    }
+
     @Test
     void theEarlierClientReadsAndWritesEveryKindOfBlock() throws Exception {
         try (EmbeddedCluster cluster = EmbeddedCluster.at(directory.resolve("cluster"))
                         .ephemeralPorts()
                         .set("ozone.scm.initial.cluster.version", "3")
+                        .set("ozone.s3g.rewrite.bandwidth", "0")
                         .set("ozone.scm.block.size", BLOCK_BYTES + "B")
                         .start();
                 OzoneClient client = cluster.client();
@@ -77,7 +90,6 @@ final class MixedKeysIT {
                 bucket.share(source, "copy", PutOptions.DEFAULT.withMetadata(source.metadata()));
                 written.put("copy", written.get("forwarded"));
                 client.setBucket("volume", "bucket", BucketChange.NONE.withReplication(CODE));
-                rewrites.setPaused(true);
                 bucket.rewrites().start(null);
                 await().atMost(LONGEST_WAIT)
                         .until(() -> !bucket.rewrites().status().hasPass());
@@ -85,7 +97,7 @@ final class MixedKeysIT {
                 assertThat(storedAs(bucket, "converted")).containsOnly(Schemes.THREE_COPIES);
                 readAll(earlier, events);
 
-                rewrites.setPaused(false);
+                rewriter = Rewriter.start(cluster.clientSettings(), null, 100 << 20);
                 rewrites.awaitCopied();
                 write(earlier, "striped", events);
                 written.keySet()
