@@ -2,6 +2,7 @@ package io.ozone.scm;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Applied;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
@@ -30,6 +31,8 @@ public final class DirectLog implements ScmLog, AutoCloseable {
     private final Clock clock;
     private ReplicatedStore store;
 
+    volatile int version = ClusterVersion.LATEST;
+
     public DirectLog(Path directory, Clock clock) {
         this.directory = directory;
         this.clock = clock;
@@ -53,6 +56,11 @@ public final class DirectLog implements ScmLog, AutoCloseable {
     @Override
     public long term() {
         return 1;
+    }
+
+    @Override
+    public int version() {
+        return version;
     }
 
     /** Drops what the store has not flushed, reopens it and applies the rest of the log. */

@@ -33,10 +33,10 @@ class RedundancyTest {
     private List<String> holders;
 
     private BlockId written;
-    private Settings settings =
-            Settings.defaults().with(ScmSettings.CONTAINER_SIZE, 1000).with(ScmSettings.CREATE_FACTOR_ONE, false);
 
     private void start(int datanodes, String scheme) {
+        Settings settings =
+                Settings.defaults().with(ScmSettings.CONTAINER_SIZE, 1000).with(ScmSettings.CREATE_FACTOR_ONE, false);
         scm = new SimulatedScm(directory.resolve("scm.db"), settings, datanodes, new Random(1));
         scm.live(SHORT);
         BlockLocation block = scm.awaitBlock(Schemes.parse(scheme));
@@ -129,8 +129,8 @@ class RedundancyTest {
 
     @Test
     void anErasureCodeNeedsAllItsDatanodesForWritesAtVersionThree() {
-        settings = settings.with(ScmSettings.INITIAL_VERSION, 3);
         start(5, "rs-3-2");
+        scm.log.version = 3;
 
         assertThat(harms(List.of(), holders.subList(0, 1))).containsExactly("stripes, lasting");
     }

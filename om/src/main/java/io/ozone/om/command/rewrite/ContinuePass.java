@@ -18,8 +18,8 @@ import io.ozone.wire.om.RewritePass;
  * Applies a pass to one page of rows, and stores its position. The leader has only chosen the rows; what becomes of
  * each is decided here, by its current value.
  *
- * <p>A conversion ends with a round that finds nothing, and during which no unconverted row has moved: renames take rows
- * behind its position, and files that are being written have to wait.
+ * <p>A conversion ends with a round that finds nothing, and during which no unconverted row has moved: renames take
+ * rows behind its position, and files that are being written have to wait.
  */
 public final class ContinuePass {
     private static final long SHORTEST_REST_MILLIS = 5_000;
