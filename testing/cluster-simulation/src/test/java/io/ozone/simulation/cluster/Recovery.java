@@ -22,6 +22,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -83,7 +84,7 @@ final class Recovery {
             await("all containers are healthy", this::findUnhealthyContainer);
             // A backup holds the replaced blocks, so that on these small disks the rewriter mostly waits for space.
             if (!cluster.plan.faults().contains(Fault.DISTURBED_BACKUP)) {
-                await("all keys have the replication that they want", rewrites::findUnfinished);
+                awaitConversion(rewrites);
             }
             await("all blocks have their full reserve", () -> auditor.findWeakBlock(any -> true));
             decommissionOne();
@@ -101,6 +102,19 @@ final class Recovery {
             }
         }
         await("all keys can still be read", this::findUnreadableKey);
+    }
+
+    /** A gateway with little bandwidth can need an hour, so only a standstill is a violation. */
+    private void awaitConversion(Rewrites rewrites) {
+        AtomicInteger left = new AtomicInteger(Integer.MAX_VALUE);
+        while (left.get() > 0 && journal.isClean()) {
+            await("more keys have the replication that they want", () -> {
+                List<String> keys = rewrites.unfinished();
+                return keys.size() < left.getAndAccumulate(keys.size(), Math::min)
+                        ? Optional.empty()
+                        : keys.stream().findFirst();
+            });
+        }
     }
 
     /** The other half of the keys stays, so that containers remain, and a hole in a neighbour is noticed. */

@@ -168,9 +168,9 @@ final class Rewrites {
     }
 
     /** Only in the bucket without snapshots and open files, where nothing has a reason to wait. */
-    Optional<String> findUnfinished() {
+    List<String> unfinished() {
         if (gateways.isEmpty()) {
-            return Optional.empty();
+            return List.of();
         }
         OzoneBucket bucket = client.bucket(Cluster.VOLUME, Cluster.BUCKET);
         return ledger.keys().stream()
@@ -178,8 +178,8 @@ final class Rewrites {
                 .map(key -> bucket.lookup(key.name))
                 .filter(key -> key.locations().stream()
                         .anyMatch(block -> !block.getPipeline().getReplication().equals(key.replication())))
-                .findFirst()
-                .map(key -> "%s is in %s".formatted(key.name(), Ledger.blocksOf(key)));
+                .map(key -> "%s is in %s".formatted(key.name(), Ledger.blocksOf(key)))
+                .toList();
     }
 
     Optional<String> findBacklog() {
