@@ -151,7 +151,9 @@ final class ConditionModel {
     }
 
     void refused(OmReply reply) {
-        if (holds.isPresent() && REFUSALS.contains(reply.getError())) {
+        // A conversion keeps the generation, and is a conflict for an append with one replica all the same.
+        boolean isConverted = reply.getMessage().contains("has more than one replica now");
+        if (holds.isPresent() && REFUSALS.contains(reply.getError()) && !isConverted) {
             assertThat(holds.get())
                     .as("refused with %s for %s", reply.getError(), condition)
                     .isFalse();
