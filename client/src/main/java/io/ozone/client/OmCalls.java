@@ -7,6 +7,7 @@ import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.Shortcut;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.Caller;
+import io.ozone.wire.om.MirrorWrite;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
@@ -50,6 +51,7 @@ final class OmCalls {
     private final Kind kind;
     private final long baseGeneration;
     private final long bucketId;
+    private final MirrorWrite mirror;
     private final Client client;
 
     /** What all users of one client share. */
@@ -71,6 +73,7 @@ final class OmCalls {
                 Kind.CLIENT,
                 0,
                 0,
+                MirrorWrite.getDefaultInstance(),
                 new Client(randomId(random), new AtomicLong(), new AtomicInteger(ClusterVersion.OLDEST), ownDatanode));
     }
 
@@ -83,6 +86,7 @@ final class OmCalls {
             Kind kind,
             long baseGeneration,
             long bucketId,
+            MirrorWrite mirror,
             Client client) {
         this.peers = peers;
         this.briefPeers = briefPeers;
@@ -92,6 +96,7 @@ final class OmCalls {
         this.kind = kind;
         this.baseGeneration = baseGeneration;
         this.bucketId = bucketId;
+        this.mirror = mirror;
         this.client = client;
     }
 
@@ -105,12 +110,13 @@ final class OmCalls {
                 kind == Kind.CLIENT ? kind : Kind.GATEWAY_FOR_USER,
                 baseGeneration,
                 bucketId,
+                mirror,
                 client);
     }
 
     /** The same calls, whose commands also name the request that they are made for. */
     OmCalls madeFor(RequestOrigin request) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, request, kind, baseGeneration, bucketId, client);
+        return new OmCalls(peers, briefPeers, anyPeer, user, request, kind, baseGeneration, bucketId, mirror, client);
     }
 
     /** The same calls, as those of a gateway. Only gateways use OM's lane, which has a thread for each connection. */
@@ -124,17 +130,23 @@ final class OmCalls {
                 Kind.GATEWAY,
                 baseGeneration,
                 bucketId,
+                mirror,
                 client);
     }
 
     /** The same calls, whose commands hold only for this generation of their key. */
     OmCalls basedOn(long generation) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, generation, bucketId, client);
+        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, generation, bucketId, mirror, client);
     }
 
     /** The same calls, which hold only for the bucket with this id. */
     OmCalls boundTo(long id) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, baseGeneration, id, client);
+        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, baseGeneration, id, mirror, client);
+    }
+
+    /** The same calls, as those of the gateway that copies into a mirror. */
+    OmCalls mirroring(MirrorWrite write) {
+        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, baseGeneration, bucketId, write, client);
     }
 
     /** The active cluster version. OM is asked until it is the latest, because a version is never lowered. */
@@ -214,6 +226,9 @@ final class OmCalls {
     private OmReply submit(LeaderCalls through, OmCommand.Builder command) {
         if (command.hasCreateKey() || command.hasAllocateBlock() || command.hasLeaseBlocks()) {
             command.setOwnDatanode(client.ownDatanode().get());
+        }
+        if (mirror.getLease() != 0) {
+            command.setMirror(mirror);
         }
         OmCommand request = command.setCaller(Caller.newBuilder()
                         .setUser(user)

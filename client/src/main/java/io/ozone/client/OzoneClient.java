@@ -48,6 +48,7 @@ import io.ozone.wire.om.InfoVolumeQuery;
 import io.ozone.wire.om.ListBucketsQuery;
 import io.ozone.wire.om.ListOpenFilesQuery;
 import io.ozone.wire.om.ListVolumesQuery;
+import io.ozone.wire.om.MirrorWrite;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
@@ -271,6 +272,16 @@ public final class OzoneClient implements AutoCloseable {
     public OzoneClient asGateway() {
         return new OzoneClient(
                 om.ofGateway(shared.datanodes().lanes().shortcut()), shared, channels, omAddresses, login, root);
+    }
+
+    /** The same client for the gateway that copies into a mirror. Closing the returned client does nothing. */
+    public OzoneClient mirroring(MirrorWrite write) {
+        return new OzoneClient(om.mirroring(write), shared, channels, omAddresses, login, false);
+    }
+
+    /** Remotes, and the mirrors in this volume. Makes no call to OM. */
+    public Mirrors mirrors(String volume) {
+        return new Mirrors(om, volume);
     }
 
     /** Whether the cluster knows the user by a login, and not by the name that the client gives. */

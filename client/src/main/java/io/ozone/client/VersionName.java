@@ -10,6 +10,11 @@ public record VersionName(String key, String versionId) {
     private static final String VERSION = "v";
     private static final int ID_DIGITS = 16;
 
+    /** Whether a text can be a version id in a bucket that is or was a mirror. */
+    public static boolean isForeignId(String text) {
+        return text.matches("[!-~]{1,1024}");
+    }
+
     /** Whether a text has the form of a version id. Such a version need not exist. */
     public static boolean isId(String text) {
         if (text.equals(NULL_ID)) {

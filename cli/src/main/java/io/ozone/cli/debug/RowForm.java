@@ -25,11 +25,13 @@ import io.ozone.wire.om.FileClaim;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.LinkRecord;
+import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.OwnerQuota;
 import io.ozone.wire.om.Part;
 import io.ozone.wire.om.Prefix;
+import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.RewriteBacklog;
 import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.S3Secret;
@@ -75,6 +77,7 @@ final class RowForm {
 
     private static final String ENCRYPTION_KEYS = "encryptionKeyTable";
     private static final String S3_SECRETS = "s3SecretTable";
+    private static final String REMOTES = "remoteTable";
     private static final String SECRET_KEYS = "secretKeys";
 
     private static final Map<String, Message> VALUES = Map.ofEntries(
@@ -123,6 +126,8 @@ final class RowForm {
             Map.entry("sharedBlockTable", SharedBlock.getDefaultInstance()),
             Map.entry("rewriteBacklogTable", RewriteBacklog.getDefaultInstance()),
             Map.entry("rewritePassTable", RewritePass.getDefaultInstance()),
+            Map.entry(REMOTES, Remote.getDefaultInstance()),
+            Map.entry("mirrorTable", Mirror.getDefaultInstance()),
             Map.entry("fences", AppliedIndex.getDefaultInstance()),
             Map.entry("segment_runs", SegmentRunRow.getDefaultInstance()),
             Map.entry("taskTable", TaskProgress.getDefaultInstance()),
@@ -162,7 +167,7 @@ final class RowForm {
                 "damaged",
                 why.getMessage(),
                 "bytes",
-                Set.of(ENCRYPTION_KEYS, S3_SECRETS, SECRET_KEYS).contains(table)
+                Set.of(ENCRYPTION_KEYS, S3_SECRETS, SECRET_KEYS, REMOTES).contains(table)
                         ? NOT_SHOWN
                         : HexFormat.of().formatHex(bytes));
     }

@@ -22,6 +22,9 @@ public final class GatewayMetadata {
     /** Identifies the request that last renamed the key. */
     public static final String RENAME_TOKEN = "ozone-rename-token";
 
+    /** Only in the upload of a mirror: the version that it copies, so that another gateway can continue it. */
+    public static final String MIRROR_SOURCE = "ozone-mirror-source";
+
     private GatewayMetadata() {}
 
     /** Whether the entry describes the object's bytes, and is wrong after they have changed. */

@@ -35,6 +35,9 @@ public final class ClusterVersion {
     /** The same version adds small erasure codes, their fallback to three replicas, and the rewriter. */
     public static final int REWRITING = PROVISIONING;
 
+    /** The same version adds remotes and mirrors. */
+    public static final int MIRRORS = PROVISIONING;
+
     /** The lowest version at which this release serves. A cluster below it activates it when all daemons are new. */
     public static final int OLDEST = BACKUPS;
 

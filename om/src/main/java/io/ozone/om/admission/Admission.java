@@ -65,6 +65,7 @@ public final class Admission {
 
     private CompletableFuture<Prepared> admit(OmCommand command) {
         authorizer.check(command);
+        MirrorAdmission.checkCopier(command);
         DirectoryAdmission.check(keys.rows(), command);
         SnapshotAdmission.refuseChangesInSnapshots(keys.rows(), command);
         return switch (command.getCommandCase()) {
@@ -85,7 +86,7 @@ public final class Admission {
             case CREATE_DIRECTORY -> ready(paths.createDirectory(command));
             case RENAME_PATH -> ready(paths.rename(command));
             case DELETE_PATH -> ready(paths.delete(command));
-            case SET_READ_ONLY, RECORD_KEY_USE -> ready(command);
+            case SET_READ_ONLY, RECORD_KEY_USE, REPORT_MIRROR -> ready(command);
             case CHANGE_IDENTITIES -> ready(changeIdentities(command));
             case SYNC_FILE -> ready(keys.syncFile(command));
             case RECOVER_LEASE -> ready(paths.recoverLease(command));
@@ -115,6 +116,9 @@ public final class Admission {
             case RESTORE_SNAPSHOT -> ready(SnapshotAdmission.restore(command, names));
             case SET_SNAPSHOT_SCHEDULE -> ready(SnapshotAdmission.schedule(command));
             case REWRITE_BUCKET -> keys.rewriteBucket(command);
+            case SET_REMOTE -> ready(MirrorAdmission.setRemote(command));
+            case CREATE_MIRROR -> ready(MirrorAdmission.create(command, this::createBucket));
+            case CHANGE_MIRROR -> ready(MirrorAdmission.change(command));
             case DELETE_OPEN_KEYS,
                     END_BLOCK_LEASES,
                     EXPIRE_KEYS,

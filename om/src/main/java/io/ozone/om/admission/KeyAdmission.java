@@ -274,7 +274,7 @@ public final class KeyAdmission {
         SetKeyTagsCommand request = command.getSetKeyTags();
         checkNames(request.getVolume(), request.getBucket(), request.getKey());
         if (!request.getVersionId().isEmpty()) {
-            Versions.number(request.getVersionId());
+            Versions.checkId(rows(), request.getVolume(), request.getBucket(), request.getVersionId());
         }
         return command.toBuilder()
                 .setSetKeyTags(request.toBuilder().clearTags().addAllTags(tags(request.getTagsList())))
@@ -285,7 +285,7 @@ public final class KeyAdmission {
         SetKeyMetadataCommand request = command.getSetKeyMetadata();
         checkNames(request.getVolume(), request.getBucket(), request.getKey());
         if (!request.getVersionId().isEmpty()) {
-            Versions.number(request.getVersionId());
+            Versions.checkId(rows(), request.getVolume(), request.getBucket(), request.getVersionId());
         }
         Annotations.normalised("metadata", List.of(request.getEntry()), limits.metadataBytes());
         return command;
@@ -295,7 +295,7 @@ public final class KeyAdmission {
         SetKeyLockCommand request = command.getSetKeyLock();
         checkNames(request.getVolume(), request.getBucket(), request.getKey());
         if (!request.getVersionId().isEmpty()) {
-            Versions.number(request.getVersionId());
+            Versions.checkId(rows(), request.getVolume(), request.getBucket(), request.getVersionId());
         }
         Locks.checkChange(request.getLock());
         return command;
@@ -305,7 +305,7 @@ public final class KeyAdmission {
         DeleteKeyCommand request = command.getDeleteKey();
         checkNames(request.getVolume(), request.getBucket(), request.getKey());
         if (!request.getVersionId().isEmpty()) {
-            Versions.number(request.getVersionId());
+            Versions.checkId(rows(), request.getVolume(), request.getBucket(), request.getVersionId());
         }
         return command.toBuilder()
                 .setDeleteKey(request.toBuilder().setOwner(command.getCaller().getUser()))
@@ -325,7 +325,7 @@ public final class KeyAdmission {
         request.getKeysList().forEach(names::checkKey);
         for (VersionName version : request.getVersionsList()) {
             names.checkKey(version.getKey());
-            Versions.number(version.getVersionId());
+            Versions.checkId(rows(), request.getVolume(), request.getBucket(), version.getVersionId());
         }
         return command.toBuilder()
                 .setDeleteKeys(request.toBuilder().setOwner(command.getCaller().getUser()))

@@ -141,6 +141,6 @@ public final class TimeAdmission {
     }
 
     private static Optional<Key> find(Reader rows, Bucket bucket, String key, String versionId) {
-        return Optional.ofNullable(Versions.find(rows, bucket, key, Versions.number(versionId)));
+        return Optional.ofNullable(Versions.find(rows, bucket, key, versionId));
     }
 }

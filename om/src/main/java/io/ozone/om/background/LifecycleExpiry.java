@@ -164,7 +164,9 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         try (Snapshot rows = proposals.rows();
                 Cursor<String, BucketConfiguration> found = rows.scan(OmTables.BUCKET_CONFIGURATIONS, null, last)) {
             while (found.next()) {
-                if (found.value().getKind() == BucketConfigurationKind.LIFECYCLE) {
+                // A mirror follows the lifecycle of its source.
+                if (found.value().getKind() == BucketConfigurationKind.LIFECYCLE
+                        && !rows.contains(OmTables.MIRRORS, Rows.bucketOf(found.key()))) {
                     return found.key();
                 }
             }

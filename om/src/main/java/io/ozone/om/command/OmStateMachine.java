@@ -35,6 +35,8 @@ import io.ozone.om.command.key.SetKeyMetadata;
 import io.ozone.om.command.key.SetKeyTags;
 import io.ozone.om.command.key.SyncFile;
 import io.ozone.om.command.key.TruncateFile;
+import io.ozone.om.command.mirror.MirrorCommands;
+import io.ozone.om.command.mirror.MirroredTx;
 import io.ozone.om.command.notification.SettleNotifications;
 import io.ozone.om.command.path.CreateDirectory;
 import io.ozone.om.command.path.DeletePath;
@@ -70,6 +72,7 @@ import io.ozone.om.state.BucketIds;
 import io.ozone.om.state.OwnerUsage;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.RememberedRows;
+import io.ozone.om.state.VersionIndex;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.state.CommandRegistry;
 import io.ozone.raft.state.ReplicatedState;
@@ -189,6 +192,10 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.LEASE_COPIES, OmCommand::getLeaseCopies, ReplaceBlocks::lease)
                     .on(CommandCase.REPLACE_BLOCKS, OmCommand::getReplaceBlocks, ReplaceBlocks::apply)
                     .on(CommandCase.PAUSE_REWRITES, OmCommand::getPauseRewrites, ReplaceBlocks::pause)
+                    .on(CommandCase.SET_REMOTE, OmCommand::getSetRemote, MirrorCommands::setRemote)
+                    .on(CommandCase.CREATE_MIRROR, MirrorCommands::create)
+                    .on(CommandCase.CHANGE_MIRROR, OmCommand::getChangeMirror, MirrorCommands::change)
+                    .on(CommandCase.REPORT_MIRROR, OmCommand::getReportMirror, MirrorCommands::report)
                     .build();
 
     @Override
@@ -204,7 +211,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
             if (command.getBucketId() != 0) {
                 BucketIds.check(rows, command);
             }
-            TreeTx tree = new TreeTx(rows, stamp);
+            TreeTx tree = new TreeTx(new MirroredTx(new VersionIndex(rows), stamp, command.getMirror()), stamp);
             OmReply reply = commands.apply(tree, stamp, command);
             tree.finish();
             rows.finish();
@@ -236,7 +243,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
     public boolean isBulky(OmCommand command) {
         return switch (command.getCommandCase()) {
             case COMPLETE_MULTIPART_UPLOAD, ABORT_MULTIPART_UPLOAD, DELETE_KEYS, DELETE_BUCKET, CONCAT_FILES -> true;
-            case CREATE_SNAPSHOT, DELETE_SNAPSHOT, RESTORE_SNAPSHOT, SET_OWNER_QUOTA -> true;
+            case CREATE_SNAPSHOT, DELETE_SNAPSHOT, RESTORE_SNAPSHOT, SET_OWNER_QUOTA, SET_REMOTE -> true;
             case CONTINUE_REWRITE_PASS, TRANSITION_KEYS, REPLACE_BLOCKS -> true;
             case CREATE_KEY -> !command.getCreateKey().getSourceKey().isEmpty();
             default -> false;

@@ -80,7 +80,7 @@ public final class Revocations {
         return set.getVersionId().isEmpty()
                 ? rows.get(OmTables.KEYS, Rows.key(set.getVolume(), set.getBucket(), set.getKey()))
                         .orElse(null)
-                : Versions.find(rows, bucket, set.getKey(), Versions.number(set.getVersionId()));
+                : Versions.find(rows, bucket, set.getKey(), set.getVersionId());
     }
 
     private static OmCommand setting(OmCommand cause, SetKeyMetadataCommand key, String name, String value) {

@@ -5,6 +5,7 @@ import io.ozone.om.state.LinkRecords;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.Versions;
 import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketAccess;
@@ -41,6 +42,7 @@ public final class GetBucketAccess {
                 .setBucketId(row.getObjectId())
                 .setSource(BucketName.newBuilder().setVolume(volume).setBucket(bucket))
                 .setOwner(row.getOwner())
+                .setForeignIds(Versions.storesIds(row))
                 .setVolumeOwner(around.getOwner());
         if (row.getUnified()) {
             access.setUnified(true)

@@ -4,6 +4,7 @@ import io.ozone.kv.Reader;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
+import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.KeyVersion;
 import io.ozone.wire.om.ListKeyVersionsQuery;
@@ -20,20 +21,21 @@ final class ListKeyVersions {
 
     OmAnswer answer(Reader reader, ListKeyVersionsQuery query) {
         int limit = pages.size(query.getLimit());
-        Namespace.bucket(reader, query.getVolume(), query.getBucket());
+        Bucket bucket = Namespace.bucket(reader, query.getVolume(), query.getBucket());
         return OmAnswer.newBuilder()
-                .setVersions(new Walk(query, limit).page(reader))
+                .setVersions(new Walk(query, bucket, limit).page(reader))
                 .build();
     }
 
     private static final class Walk extends NameWalk<Key> {
         private final ListKeyVersionsQuery query;
+        private final Bucket bucket;
         private final VersionList.Builder list = VersionList.newBuilder();
         private VersionCursor rows;
         private String lastKey = "";
         private String lastId = "";
 
-        Walk(ListKeyVersionsQuery query, int limit) {
+        Walk(ListKeyVersionsQuery query, Bucket bucket, int limit) {
             super(
                     query.getVolume(),
                     query.getBucket(),
@@ -42,11 +44,12 @@ final class ListKeyVersions {
                     query.getDelimiter(),
                     limit);
             this.query = query;
+            this.bucket = bucket;
         }
 
         VersionList page(Reader reader) {
             rows = new VersionCursor(reader, scope());
-            begin();
+            begin(reader);
             if (over(rows)) {
                 list.setTruncated(true).setNextKey(lastKey).setNextVersionId(lastId);
             }
@@ -54,14 +57,14 @@ final class ListKeyVersions {
         }
 
         /** As in S3, a version id marker is ignored without a key marker. */
-        private void begin() {
+        private void begin(Reader reader) {
             String key = query.getKeyMarker();
             String id = query.getVersionIdMarker();
             String row = Rows.key(query.getVolume(), query.getBucket(), key);
             if (!key.isEmpty() && id.isEmpty()) {
                 rows.beginBehind(row);
             } else if (!key.isEmpty()) {
-                rows.beginBehind(row, Versions.number(id));
+                rows.beginBehind(row, Versions.numberOfMarker(reader, bucket, key, id));
             }
         }
 
@@ -73,11 +76,11 @@ final class ListKeyVersions {
         @Override
         int add(String name, String row, Key version) {
             lastKey = name;
-            lastId = Versions.id(version);
+            lastId = Versions.marker(bucket, version);
             KeyVersion item = KeyVersion.newBuilder()
                     .setName(name)
                     .setKey(version.toBuilder().clearBlocks().clearParts().clearExtendedAttributes())
-                    .setVersionId(lastId)
+                    .setVersionId(Versions.id(version))
                     .setLatest(rows.isLatest())
                     .build();
             list.addVersions(item);

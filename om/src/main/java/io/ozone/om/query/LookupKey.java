@@ -65,7 +65,7 @@ final class LookupKey {
     }
 
     private static Key version(Reader reader, Bucket bucket, LookupKeyQuery query) {
-        Key version = Versions.find(reader, bucket, query.getKey(), Versions.number(query.getVersionId()));
+        Key version = Versions.find(reader, bucket, query.getKey(), query.getVersionId());
         if (version == null) {
             throw Namespace.noVersion(query.getVolume(), query.getBucket(), query.getKey(), query.getVersionId());
         }

@@ -63,6 +63,8 @@ public final class OmQueries {
         on(QueryCase.PLAN_REWRITE, OmQuery::getPlanRewrite, new BucketRewrites(services)::plan);
         on(QueryCase.GET_BUCKET_REWRITE, OmQuery::getGetBucketRewrite, BucketRewrites::status);
         on(QueryCase.LIST_OWNER_QUOTAS, OmQuery::getListOwnerQuotas, new ListOwnerQuotas(pageSize)::answer);
+        on(QueryCase.LIST_MIRRORS, OmQuery::getListMirrors, ListMirrors::mirrors);
+        on(QueryCase.LIST_REMOTES, OmQuery::getListRemotes, ListMirrors::remotes);
         on(QueryCase.SERVICE_LIST, OmQuery::getServiceList, new ServiceList(services)::answer);
     }
 
@@ -86,7 +88,7 @@ public final class OmQueries {
             case LIST_VOLUMES, LIST_BUCKETS, LIST_KEYS, LIST_KEY_VERSIONS, LIST_MULTIPART_UPLOADS, LIST_PARTS -> true;
             case GET_BUCKET_ACCESS, LIST_DIRECTORY, LIST_OPEN_FILES, LIST_SNAPSHOTS, LIST_CHANGES, PLAN_RESTORE -> true;
             case CHECK_ENTRIES, EXPLAIN_ACCESS, PLAN_UNIFICATION, PLAN_REWRITE, GET_BUCKET_REWRITE -> true;
-            case GET_S3_SECRET, READ_IDENTITIES, GET_PRINCIPAL, LIST_OWNER_QUOTAS -> true;
+            case GET_S3_SECRET, READ_IDENTITIES, GET_PRINCIPAL, LIST_OWNER_QUOTAS, LIST_MIRRORS, LIST_REMOTES -> true;
             case LOOKUP_KEY ->
                 !query.getLookupKey().getVersionId().isEmpty()
                         || SnapshotQuery.of(query).isPresent();

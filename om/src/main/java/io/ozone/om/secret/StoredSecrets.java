@@ -16,6 +16,8 @@ import io.ozone.wire.om.EncryptionKeyVersion;
 import io.ozone.wire.om.FormerSecret;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.Remote;
+import io.ozone.wire.om.RemoteOrBuilder;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.SetS3SecretCommand;
 import java.nio.charset.StandardCharsets;
@@ -101,6 +103,15 @@ public final class StoredSecrets {
                                 .setSealed(sealMaterial(create.getName(), create.getMaterial())))
                         .build();
             }
+            case SET_REMOTE -> {
+                OmCommand.Builder sealed = command.toBuilder();
+                if (command.getSetRemote().hasRemote()) {
+                    Remote.Builder remote = sealed.getSetRemoteBuilder().getRemoteBuilder();
+                    remote.setSealed(keys.seal(placeOf(remote), remote.getSecretBytes()))
+                            .clearSecret();
+                }
+                yield sealed.build();
+            }
             default -> command;
         };
     }
@@ -111,6 +122,11 @@ public final class StoredSecrets {
      * @throws io.ozone.common.error.OzoneException PERMISSION_DENIED when it has any, and the caller is no gateway
      */
     public OmAnswer open(OmAnswer answer, Caller caller) {
+        if (answer.hasRemote()) {
+            return answer.toBuilder()
+                    .setRemote(open(answer.getRemote(), caller))
+                    .build();
+        }
         if (!answer.hasS3Secret() && !answer.hasEncryptionKey()) {
             return answer;
         }
@@ -163,6 +179,19 @@ public final class StoredSecrets {
         return users;
     }
 
+    private Remote open(Remote row, Caller caller) {
+        if (keys != null && !caller.getGateway()) {
+            throw ErrorCode.PERMISSION_DENIED.failure(
+                    "The secret of the remote '%s' is for S3 gateways only", row.getName());
+        }
+        return row.getSealed().isEmpty()
+                ? row
+                : row.toBuilder()
+                        .setSecretBytes(known().open(placeOf(row), row.getSealed()))
+                        .clearSealed()
+                        .build();
+    }
+
     private void open(S3Secret.Builder row) {
         if (row.hasFormer() && row.getFormer().getUntilMillis() <= clock.millis()) {
             row.clearFormer();
@@ -208,6 +237,10 @@ public final class StoredSecrets {
 
     private static String placeOfSecret(String accessId) {
         return "S3 secret of " + accessId;
+    }
+
+    private static String placeOf(RemoteOrBuilder remote) {
+        return "secret of the remote " + remote.getName() + " at " + remote.getEndpoint();
     }
 
     private static String placeOfKey(String name) {

@@ -66,7 +66,7 @@ final class NeedFacts implements Resource {
         Key key = versionId.isEmpty()
                 ? keys.get(OmTables.KEYS, Rows.key(bucket.getVolume(), bucket.getName(), name))
                         .orElse(null)
-                : Versions.find(keys, bucket, name, Versions.number(versionId));
+                : Versions.find(keys, bucket, name, versionId);
         return key == null || key.getDeleteMarker() ? null : key;
     }
 

@@ -34,6 +34,7 @@ public final class RecentRules {
             CommandCase.REVOKE_S3_SECRET,
             CommandCase.SET_VOLUME_PROPERTY,
             CommandCase.CREATE_BUCKET,
+            CommandCase.CREATE_MIRROR,
             CommandCase.SET_BUCKET_PROPERTY,
             CommandCase.DELETE_BUCKET,
             CommandCase.PUT_BUCKET_CONFIGURATION,

@@ -143,6 +143,10 @@ final class Rules {
         on(CommandCase.CHANGE_IDENTITIES, Who.ADMINISTRATORS);
         on(CommandCase.RECORD_KEY_USE, Who.ADMINISTRATORS);
         on(CommandCase.SET_READ_ONLY, Who.ADMINISTRATORS);
+        on(CommandCase.SET_REMOTE, Who.ADMINISTRATORS);
+        on(CommandCase.CREATE_MIRROR, Who.ADMINISTRATORS);
+        on(CommandCase.CHANGE_MIRROR, Who.ADMINISTRATORS);
+        on(CommandCase.REPORT_MIRROR, Who.ADMINISTRATORS);
 
         on(CommandCase.DELETE_OPEN_KEYS, Who.OM_ITSELF);
         on(CommandCase.END_BLOCK_LEASES, Who.OM_ITSELF);
@@ -213,6 +217,8 @@ final class Rules {
         on(QueryCase.PLAN_UNIFICATION, Who.READING_ADMINISTRATORS);
         on(QueryCase.CHECK_ENTRIES, Who.ADMINISTRATORS);
         on(QueryCase.LIST_OWNER_QUOTAS, Who.READING_ADMINISTRATORS);
+        on(QueryCase.LIST_MIRRORS, Who.READING_ADMINISTRATORS);
+        on(QueryCase.LIST_REMOTES, Who.ADMINISTRATORS);
         on(QueryCase.LIST_OPEN_FILES, Who.READING_ADMINISTRATORS);
         on(QueryCase.RENEW_LEASES, Who.EVERYBODY);
         on(QueryCase.GET_SPACE, Who.EVERYBODY);

@@ -5,6 +5,7 @@ import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
 import io.ozone.wire.om.Key;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,9 +32,25 @@ public final class SnapshotReader implements Reader {
             return (Optional<V>) SavedRows.valueAt(stored, RowName.of(table, (String) key), snapshot)
                     .map(SnapshotReader::closed);
         }
+        if (OmTables.VERSION_IDS.equals(table)) {
+            return (Optional<V>) findNumber((String) key);
+        }
         return OmTables.FILE_CLAIMS.equals(table) || OmTables.BUCKET_CONFIGURATIONS.equals(table)
                 ? Optional.empty()
                 : stored.get(table, key);
+    }
+
+    /** The index has only the live versions. */
+    private Optional<Long> findNumber(String entry) {
+        String keyRow = Rows.keyOfVersion(entry);
+        try (Cursor<String, Key> versions = scan(OmTables.VERSIONS, Rows.versionsOf(keyRow), null)) {
+            while (versions.next()) {
+                if (Rows.versionId(keyRow, versions.value().getVersionId()).equals(entry)) {
+                    return Optional.of(versions.value().getVersion());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** @param prefix of keys and versions: begins with the bucket's */

@@ -59,7 +59,8 @@ public final class SnapshotTx implements Tx {
             case CREATE_KEY -> !command.getCreateKey().hasCommit();
             default -> false;
         };
-        this.purgesDirectories = command.hasPurgeDirectories() || command.hasCreateBucket();
+        this.purgesDirectories =
+                command.hasPurgeDirectories() || command.hasCreateBucket() || command.hasCreateMirror();
     }
 
     @Override

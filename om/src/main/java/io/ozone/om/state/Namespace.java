@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.Volume;
 
@@ -68,6 +69,13 @@ public final class Namespace {
     public static Upload upload(Reader reader, Bucket bucket, String key, String uploadId) {
         return reader.get(OmTables.UPLOADS, Rows.upload(bucket.getVolume(), bucket.getName(), key, uploadId))
                 .orElseThrow(() -> noUpload(bucket, key, uploadId));
+    }
+
+    public static Remote remote(Reader reader, String name) {
+        return reader.get(OmTables.REMOTES, name)
+                .orElseThrow(() -> new Refusal(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "There is no remote '" + name + "'; 'ozone mirror remote add' registers one"));
     }
 
     public static Refusal noUpload(Bucket bucket, String key, String uploadId) {

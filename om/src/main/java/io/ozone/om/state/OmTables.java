@@ -15,11 +15,13 @@ import io.ozone.wire.om.FileClaim;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.LinkRecord;
+import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.OwnerQuota;
 import io.ozone.wire.om.Part;
 import io.ozone.wire.om.Prefix;
+import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.RewriteBacklog;
 import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.S3Secret;
@@ -174,6 +176,17 @@ public final class OmTables {
     public static final Table<String, RewritePass> REWRITE_PASSES =
             new Table<>("rewritePassTable", Codec.TEXT, Codec.message(RewritePass.parser()));
 
+    /** Name → another S3 store. */
+    public static final Table<String, Remote> REMOTES =
+            new Table<>("remoteTable", Codec.TEXT, Codec.message(Remote.parser()));
+
+    /** /volume/bucket → what the bucket follows, and how far it is. */
+    public static final Table<String, Mirror> MIRRORS =
+            new Table<>("mirrorTable", Codec.TEXT, Codec.message(Mirror.parser()));
+
+    /** {@link Rows#versionId} → the number of each row in {@link #VERSIONS} that stores its id. */
+    public static final Table<String, Long> VERSION_IDS = new Table<>("versionIdTable", Codec.TEXT, Codec.LONG);
+
     /** Name → when a background task with a long interval has last run, or how far it is. */
     public static final Table<String, TaskProgress> TASKS =
             new Table<>("taskTable", Codec.TEXT, Codec.message(TaskProgress.parser()));
@@ -252,6 +265,9 @@ public final class OmTables {
                     REWRITES,
                     REWRITE_BACKLOGS,
                     REWRITE_PASSES,
+                    REMOTES,
+                    MIRRORS,
+                    VERSION_IDS,
                     META));
 
     private OmTables() {}

@@ -87,6 +87,15 @@ public final class Rows {
         return keyRow + BEHIND_NAME;
     }
 
+    /** The row of the key to which a row of a version belongs. */
+    public static String keyOfVersion(String row) {
+        return row.substring(0, row.indexOf(BEHIND_NAME));
+    }
+
+    public static String versionId(String keyRow, String id) {
+        return versionsOf(keyRow) + id;
+    }
+
     /** Prefix of all version rows of the same key. */
     public static String versionsBeside(String versionRow) {
         return versionRow.substring(0, versionRow.indexOf(BEHIND_NAME) + 1);

@@ -7,6 +7,7 @@ import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Versioning;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
  * How the versions of a key are named, ordered and found.
@@ -30,6 +31,9 @@ public final class Versions {
 
     private static final int ID_DIGITS = 16;
 
+    /** S3's limit. An id becomes a header. */
+    private static final Pattern FOREIGN_ID = Pattern.compile("[!-~]{1,1024}");
+
     private Versions() {}
 
     /** Whether the bucket keeps versions, or kept them earlier. */
@@ -37,8 +41,70 @@ public final class Versions {
         return bucket.getVersioning() != Versioning.UNVERSIONED;
     }
 
+    /** Whether the bucket is or was a mirror. Its versions then store their ids, which can be any text. */
+    public static boolean storesIds(Bucket bucket) {
+        return !bucket.getIdSuffix().isEmpty();
+    }
+
+    public static boolean isForeignId(String id) {
+        return FOREIGN_ID.matcher(id).matches();
+    }
+
     public static String id(Key version) {
-        return version.getVersion() == 0 ? NULL_ID : VERSION + HexFormat.of().toHexDigits(version.getVersion());
+        if (version.getVersion() == 0) {
+            return NULL_ID;
+        }
+        return version.getVersionId().isEmpty() ? idOf(version.getVersion()) : version.getVersionId();
+    }
+
+    private static String idOf(long number) {
+        return VERSION + HexFormat.of().toHexDigits(number);
+    }
+
+    /** Makes a row the version of this number. The suffix keeps its id apart from those of any other store. */
+    public static Key.Builder numbered(Bucket bucket, Key.Builder version, long number) {
+        return version.setVersion(number).setVersionId(storesIds(bucket) ? idOf(number) + bucket.getIdSuffix() : "");
+    }
+
+    /** Where a listing continues. Unlike a foreign id, this still tells the place after the version's deletion. */
+    public static String marker(Bucket bucket, Key version) {
+        return version.getVersion() == 0 ? NULL_ID : idOf(version.getVersion()) + bucket.getIdSuffix();
+    }
+
+    /** As {@link #number(Reader, Bucket, String, String)}, also for a {@link #marker}. */
+    public static long numberOfMarker(Reader reader, Bucket bucket, String key, String marker) {
+        return marker.endsWith(bucket.getIdSuffix())
+                ? number(marker.substring(
+                        0, marker.length() - bucket.getIdSuffix().length()))
+                : number(reader, bucket, key, marker);
+    }
+
+    /** Refuses a text that can't be the id of a version in this bucket. */
+    public static void checkId(Reader reader, String volume, String bucket, String id) {
+        if (!isForeignId(id)
+                || reader.get(OmTables.BUCKETS, Rows.bucket(volume, bucket))
+                        .filter(Versions::storesIds)
+                        .isEmpty()) {
+            number(id);
+        }
+    }
+
+    /** The version's number; 0 = the null version. An unknown id gets a number that is above those of all versions. */
+    public static long number(Reader reader, Bucket bucket, String key, String id) {
+        if (!storesIds(bucket) || id.equals(NULL_ID) || !isForeignId(id)) {
+            return number(id);
+        }
+        String row = Rows.key(bucket.getVolume(), bucket.getName(), key);
+        return reader.get(OmTables.KEYS, row)
+                .filter(current -> current.getVersionId().equals(id))
+                .map(Key::getVersion)
+                .or(() -> reader.get(OmTables.VERSION_IDS, Rows.versionId(row, id)))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** As {@link #find(Reader, Bucket, String, long)}. */
+    public static Key find(Reader reader, Bucket bucket, String key, String id) {
+        return find(reader, bucket, key, number(reader, bucket, key, id));
     }
 
     /** As {@link #id}; empty in a bucket that never kept versions. */
@@ -46,7 +112,7 @@ public final class Versions {
         return areIn(bucket) ? id(version) : "";
     }
 
-    /** The version's number; 0 = the null version. */
+    /** For a bucket that stores no ids. */
     public static long number(String id) {
         if (id.equals(NULL_ID)) {
             return 0;

@@ -92,7 +92,7 @@ final class WriteBasis {
     }
 
     private void checkGeneration(String versionId, long base) {
-        Key current = versionId.isEmpty() ? current() : Versions.find(rows, bucket, key, Versions.number(versionId));
+        Key current = versionId.isEmpty() ? current() : Versions.find(rows, bucket, key, versionId);
         if (current == null || current.getDeleteMarker()
                 ? base > 0
                 : base != current.getUpdateId() || current.hasGrowing()) {

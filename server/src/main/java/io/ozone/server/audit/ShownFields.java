@@ -74,6 +74,15 @@ final class ShownFields {
             "identities",
             "removed_identities",
             "user",
+            // Mirrors.
+            "create",
+            "remote",
+            "source_bucket",
+            "paused",
+            "request",
+            "accepts_losses",
+            "accepts_source",
+            "endpoint",
             // Block space and groups.
             "id",
             "ids",

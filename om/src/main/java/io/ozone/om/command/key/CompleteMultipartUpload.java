@@ -61,7 +61,7 @@ public final class CompleteMultipartUpload {
         boolean isCopy = upload.hasEncryption()
                 && !whole.getCaller().getGateway()
                 && stamp.version() >= ClusterVersion.PROVISIONING;
-        checkSizes(command, taken, isCopy ? 0 : MIN_PART_BYTES);
+        checkSizes(command, taken, isCopy || whole.hasMirror() ? 0 : MIN_PART_BYTES);
         Key key = KeyOwners.completed(stamp, bucket, whole.getCaller(), key(stamp, command, upload, taken), old);
         parts.end();
         Key kept = Replacement.apply(tx, stamp, bucket, command.getKey(), old, key, List.of(), countedBytes);

@@ -66,7 +66,7 @@ public final class DeleteKey {
 
     private static DeletedKey deleteVersion(
             Tx tx, Stamp stamp, Bucket bucket, DeleteKeyCommand command, Removal removal) {
-        long number = Versions.number(command.getVersionId());
+        long number = Versions.number(tx, bucket, command.getKey(), command.getVersionId());
         if (!Conditions.isNone(command.getCondition())) {
             Conditions.check(
                     stamp,

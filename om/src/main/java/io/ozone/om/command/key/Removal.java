@@ -154,7 +154,7 @@ public final class Removal {
                 .setOwner(owner)
                 .setDeleteMarker(true);
         return bucket.getVersioning() == Versioning.ENABLED
-                ? marker.setVersion(stamp.index()).build()
+                ? Versions.numbered(bucket, marker, stamp.index()).build()
                 : marker.setNullPlace(stamp.index()).build();
     }
 

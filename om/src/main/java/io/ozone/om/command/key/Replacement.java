@@ -68,7 +68,7 @@ final class Replacement {
         if (bucket.getVersioning() != Versioning.ENABLED) {
             return key;
         }
-        Key.Builder version = key.toBuilder().setVersion(stamp.index());
+        Key.Builder version = Versions.numbered(bucket, key.toBuilder(), stamp.index());
         KeyLock lock = KeyLocks.ofNew(tx, bucket, key.getLock(), stamp.timeMillis());
         if (!KeyLocks.isNone(lock)) {
             version.setLock(lock);

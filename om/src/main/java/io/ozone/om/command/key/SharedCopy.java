@@ -49,7 +49,7 @@ final class SharedCopy {
         Key source = command.getSourceVersionId().isEmpty()
                 ? tx.get(OmTables.KEYS, Rows.key(command.getVolume(), command.getBucket(), command.getSourceKey()))
                         .orElse(null)
-                : Versions.find(tx, bucket, command.getSourceKey(), Versions.number(command.getSourceVersionId()));
+                : Versions.find(tx, bucket, command.getSourceKey(), command.getSourceVersionId());
         // Files can be open, and their blocks can still grow.
         if (Directories.areIn(bucket)
                 || source == null

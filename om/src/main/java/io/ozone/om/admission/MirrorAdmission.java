@@ -1,0 +1,128 @@
+package io.ozone.om.admission;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.om.state.Refusal;
+import io.ozone.om.state.Versions;
+import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.ChangeMirrorCommand;
+import io.ozone.wire.om.CreateBucketCommand;
+import io.ozone.wire.om.CreateMirrorCommand;
+import io.ozone.wire.om.MirrorPass;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.Remote;
+import io.ozone.wire.om.SetRemoteCommand;
+import io.ozone.wire.om.SourceVersion;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks the commands for remotes and mirrors, and what a copier says of its source. */
+@NullMarked
+final class MirrorAdmission {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,254}");
+    private static final Pattern ENDPOINT =
+            Pattern.compile("https?://([A-Za-z0-9.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}])(:\\d{1,5})?");
+
+    /** These values become parts of headers. */
+    private static final Pattern ETAG = Pattern.compile("[!#-~]{0,256}");
+
+    private static final Pattern ACCESS_ID = Pattern.compile("[!-~]{1,256}");
+    private static final int LONGEST_SECRET = 1024;
+    private static final int LONGEST_ROOTS = 512 << 10;
+    private static final Set<MirrorPass.Kind> REQUESTS =
+            Set.of(MirrorPass.Kind.LAST, MirrorPass.Kind.VERIFY, MirrorPass.Kind.VERIFY_BYTES);
+
+    private MirrorAdmission() {}
+
+    /** For every command. */
+    static void checkCopier(OmCommand command) {
+        if (!command.hasMirror() && !command.hasReportMirror()) {
+            return;
+        }
+        if (!command.getCaller().getGateway()) {
+            throw new Refusal(ErrorCode.PERMISSION_DENIED, "Only an S3 gateway copies into a mirror");
+        }
+        require(command.getMirror().getLease() != 0 || command.getReportMirror().getLease() != 0, "The lease is 0");
+        if (command.getMirror().hasSource()) {
+            SourceVersion source = command.getMirror().getSource();
+            require(Versions.isForeignId(source.getVersionId()), "The source's version id is too long, or not ASCII");
+            require(ETAG.matcher(source.getEtag()).matches(), "The source's ETag is too long, or not ASCII");
+        }
+    }
+
+    static OmCommand setRemote(OmCommand command) {
+        SetRemoteCommand set = command.getSetRemote();
+        requireName("remote", set.getName());
+        if (!set.hasRemote()) {
+            return command;
+        }
+        Remote remote = set.getRemote();
+        // The URL is not repeated, because it may have a password.
+        require(
+                ENDPOINT.matcher(remote.getEndpoint()).matches(),
+                "The endpoint must be https://HOST or http://HOST, perhaps with a port, and without a path");
+        requireName("region", remote.getRegion());
+        require(ACCESS_ID.matcher(remote.getAccessId()).matches(), "The access key must be 1 to 256 ASCII characters");
+        require(
+                !remote.getSecret().isEmpty() && remote.getSecret().length() <= LONGEST_SECRET,
+                "The secret key must have 1 to " + LONGEST_SECRET + " characters");
+        require(remote.getTrustedRoots().length() <= LONGEST_ROOTS, "The certificates may take at most 512 KB");
+        return command.toBuilder()
+                .setSetRemote(set.toBuilder()
+                        .setRemote(remote.toBuilder().setName(set.getName()).clearSealed()))
+                .build();
+    }
+
+    /** @param createBucket admits the creation of a bucket */
+    static OmCommand create(OmCommand command, UnaryOperator<OmCommand> createBucket) {
+        CreateMirrorCommand request = command.getCreateMirror();
+        requireName("source bucket", request.getSourceBucket());
+        requireRate(request.getBytesPerSecond());
+        CreateBucketCommand.Builder plain = CreateBucketCommand.newBuilder()
+                .setVolume(request.getCreate().getVolume())
+                .setBucket(request.getCreate().getBucket())
+                .setOwner(request.getCreate().getOwner())
+                .setLayout(BucketLayout.OBJECT_STORE);
+        if (request.getCreate().hasReplication()) {
+            plain.setReplication(request.getCreate().getReplication());
+        }
+        return command.toBuilder()
+                .setCreateMirror(request.toBuilder()
+                        .setCreate(createBucket
+                                .apply(command.toBuilder()
+                                        .setCreateBucket(plain)
+                                        .build())
+                                .getCreateBucket())
+                        .setIdSuffix("-" + HexFormat.of().toHexDigits(RANDOM.nextInt())))
+                .build();
+    }
+
+    static OmCommand change(OmCommand command) {
+        ChangeMirrorCommand change = command.getChangeMirror();
+        requireRate(change.getBytesPerSecond());
+        require(
+                !change.hasRequest() || REQUESTS.contains(change.getRequest().getKind()),
+                "A mirror can be asked only for its promotion or its verification");
+        return command;
+    }
+
+    private static void requireRate(long bytesPerSecond) {
+        require(bytesPerSecond >= 0, "The bandwidth can't be " + bytesPerSecond);
+    }
+
+    private static void requireName(String what, String name) {
+        require(
+                NAME.matcher(name).matches(),
+                "'" + name + "' is not the name of a " + what + ". Use letters, digits, '-', '_' and '.'");
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new Refusal(ErrorCode.INVALID_ARGUMENT, otherwise);
+        }
+    }
+}

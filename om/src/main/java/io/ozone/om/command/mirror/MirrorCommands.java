@@ -1,0 +1,164 @@
+package io.ozone.om.command.mirror;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Tx;
+import io.ozone.om.command.bucket.CreateBucket;
+import io.ozone.om.state.Namespace;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
+import io.ozone.om.state.Rows;
+import io.ozone.raft.state.Stamp;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.ChangeMirrorCommand;
+import io.ozone.wire.om.CreateMirrorCommand;
+import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.MirrorPass;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.ReportMirrorCommand;
+import io.ozone.wire.om.SetRemoteCommand;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The commands that change the rows of remotes and mirrors. */
+public final class MirrorCommands {
+    private MirrorCommands() {}
+
+    public static OmReply setRemote(Tx tx, Stamp stamp, SetRemoteCommand command) {
+        List<Mirror> following = new ArrayList<>();
+        try (Cursor<String, Mirror> mirrors = tx.scan(OmTables.MIRRORS, null, null)) {
+            while (mirrors.next()) {
+                if (mirrors.value().getRemote().equals(command.getName())) {
+                    following.add(mirrors.value());
+                }
+            }
+        }
+        if (command.hasRemote()) {
+            tx.put(OmTables.REMOTES, command.getName(), command.getRemote());
+            following.forEach(mirror -> store(tx, restarted(mirror)));
+        } else if (following.isEmpty()) {
+            Namespace.remote(tx, command.getName());
+            tx.delete(OmTables.REMOTES, command.getName());
+        } else {
+            throw new Refusal(
+                    ErrorCode.INVALID_STATE,
+                    "Bucket " + following.getFirst().getBucket() + " follows the remote " + command.getName()
+                            + ". Promote it first, with 'ozone mirror promote'");
+        }
+        return OmReply.getDefaultInstance();
+    }
+
+    /** Clients may write to the source again after an interrupted promotion, so it must not continue by itself. */
+    private static Mirror.Builder restarted(Mirror mirror) {
+        Mirror.Builder restarted = mirror.toBuilder().clearLease().setDue(true);
+        restarted.getStateBuilder().clearObstacle();
+        return mirror.getRequest().getKind() == MirrorPass.Kind.LAST ? restarted.clearRequest() : restarted;
+    }
+
+    /** The bucket is always a new one, because a mirror deletes what its source lacks. */
+    public static OmReply create(Tx tx, Stamp stamp, OmCommand whole) {
+        CreateMirrorCommand command = whole.getCreateMirror();
+        Namespace.remote(tx, command.getRemote());
+        Bucket bucket = CreateBucket.apply(
+                        tx,
+                        stamp,
+                        whole.toBuilder().setCreateBucket(command.getCreate()).build())
+                .getBucket();
+        String row = Rows.bucket(bucket.getVolume(), bucket.getName());
+        tx.put(
+                OmTables.BUCKETS,
+                row,
+                bucket.toBuilder()
+                        .setMirrored(true)
+                        .setIdSuffix(command.getIdSuffix())
+                        .build());
+        return store(
+                tx,
+                Mirror.newBuilder()
+                        .setVolume(bucket.getVolume())
+                        .setBucket(bucket.getName())
+                        .setRemote(command.getRemote())
+                        .setSourceBucket(command.getSourceBucket())
+                        .setBytesPerSecond(command.getBytesPerSecond())
+                        // No gateway can take a later mirror of this name by what it has read of an earlier one.
+                        .setChanges(stamp.index())
+                        .setDue(true));
+    }
+
+    public static OmReply change(Tx tx, Stamp stamp, ChangeMirrorCommand command) {
+        Mirror.Builder mirror = restarted(require(tx, Rows.bucket(command.getVolume(), command.getBucket())));
+        if (command.getForce()) {
+            return promote(tx, mirror);
+        }
+        if (command.hasPaused()) {
+            mirror.setPaused(command.getPaused());
+        }
+        if (command.hasBytesPerSecond()) {
+            mirror.setBytesPerSecond(command.getBytesPerSecond());
+        }
+        if (command.hasRequest()) {
+            mirror.setRequest(command.getRequest().toBuilder().setNumber(stamp.index()));
+        }
+        if (command.getAcceptsSource()) {
+            mirror.getStateBuilder().clearSourceCreatedMillis().clearRunning().clearCopied();
+        }
+        return store(tx, mirror);
+    }
+
+    public static OmReply report(Tx tx, Stamp stamp, ReportMirrorCommand command) {
+        String row = Rows.bucket(command.getVolume(), command.getBucket());
+        if (command.getStep() == ReportMirrorCommand.Step.TAKE) {
+            Mirror seen = require(tx, row);
+            if (seen.getChanges() != command.getChanges() || seen.getPaused()) {
+                throw notLeased(row);
+            }
+            return store(tx, seen.toBuilder().setLease(command.getLease()).setDue(false));
+        }
+        Mirror.Builder mirror = requireLease(tx, row, command.getLease()).toBuilder();
+        if (command.getStep() == ReportMirrorCommand.Step.PROMOTE) {
+            if (mirror.getRequest().getKind() != MirrorPass.Kind.LAST) {
+                throw new Refusal(ErrorCode.INVALID_STATE, "No administrator has asked to promote " + row);
+            }
+            return promote(tx, mirror);
+        }
+        if (command.getStep() == ReportMirrorCommand.Step.RELEASE) {
+            mirror.clearLease();
+        }
+        return store(tx, mirror.setState(command.getState()));
+    }
+
+    static Mirror requireLease(Reader rows, String bucketRow, long lease) {
+        return rows.get(OmTables.MIRRORS, bucketRow)
+                .filter(mirror -> lease != 0 && mirror.getLease() == lease)
+                .orElseThrow(() -> notLeased(bucketRow));
+    }
+
+    private static Refusal notLeased(String bucketRow) {
+        return new Refusal(ErrorCode.SESSION_NOT_FOUND, "This gateway has no lease of the mirror " + bucketRow);
+    }
+
+    private static Mirror require(Reader rows, String bucketRow) {
+        return rows.get(OmTables.MIRRORS, bucketRow)
+                .orElseThrow(() -> new Refusal(
+                        ErrorCode.BUCKET_NOT_FOUND,
+                        "Bucket " + bucketRow + " is no mirror; 'ozone mirror status' lists the mirrors"));
+    }
+
+    private static OmReply store(Tx tx, Mirror.Builder mirror) {
+        tx.put(
+                OmTables.MIRRORS,
+                Rows.bucket(mirror.getVolume(), mirror.getBucket()),
+                mirror.setChanges(mirror.getChanges() + 1).build());
+        return OmReply.getDefaultInstance();
+    }
+
+    private static OmReply promote(Tx tx, Mirror.Builder mirror) {
+        String row = Rows.bucket(mirror.getVolume(), mirror.getBucket());
+        Bucket bucket = Namespace.bucket(tx, mirror.getVolume(), mirror.getBucket());
+        tx.put(OmTables.BUCKETS, row, bucket.toBuilder().clearMirrored().build());
+        tx.delete(OmTables.MIRRORS, row);
+        return OmReply.getDefaultInstance();
+    }
+}
