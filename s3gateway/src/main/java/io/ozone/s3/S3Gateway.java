@@ -24,6 +24,8 @@ import io.ozone.s3.encryption.ObjectEncryption;
 import io.ozone.s3.http.HostNames;
 import io.ozone.s3.keys.KeyRing;
 import io.ozone.s3.limit.Allowances;
+import io.ozone.s3.mirror.Copier;
+import io.ozone.s3.mirror.RemoteAddresses;
 import io.ozone.s3.oidc.ClientRegistration;
 import io.ozone.s3.oidc.WebIdentities;
 import io.ozone.s3.operation.Operation;
@@ -44,6 +46,7 @@ import io.ozone.server.console.HttpConsole;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.server.trace.Tracing;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,6 +70,7 @@ public final class S3Gateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(S3Gateway.class);
 
     private final ObjectStore store;
+    private final ObjectEncryption encryption;
     private final RequestLogs logs;
     private final Metrics metrics;
     private final HttpConsole console;
@@ -79,9 +83,12 @@ public final class S3Gateway implements AutoCloseable {
 
     /** Null = this gateway copies nothing. */
     private Rewriter rewriter;
+    /** Null = this gateway copies no mirror. */
+    private Copier copier;
 
     private S3Gateway(
             ObjectStore store,
+            ObjectEncryption encryption,
             RequestLogs logs,
             Metrics metrics,
             HttpConsole console,
@@ -92,6 +99,7 @@ public final class S3Gateway implements AutoCloseable {
         this.settings = settings;
         this.obstacle = obstacle;
         this.store = store;
+        this.encryption = encryption;
         this.logs = logs;
         this.metrics = metrics;
         this.console = console;
@@ -111,6 +119,8 @@ public final class S3Gateway implements AutoCloseable {
     /** @param beforeListening runs when the gateway has its certificate, and before it opens its ports */
     public static S3Gateway start(Settings settings, Runnable beforeListening) {
         settings.check(shownSettings());
+        RemoteAddresses remotes = new RemoteAddresses(
+                S3Settings.REMOTE_NETWORKS.name(), settings.get(S3Settings.REMOTE_NETWORKS), InetAddress::getAllByName);
         ServerSecurity security = openSecurity(settings);
         try {
             OzoneObjectStore store = OzoneObjectStore.connect(settings, security.credentials());
@@ -123,6 +133,12 @@ public final class S3Gateway implements AutoCloseable {
             gateway.keepCurrent(security);
             long bandwidth = settings.get(S3Settings.REWRITE_BANDWIDTH);
             gateway.rewriter = bandwidth > 0 ? Rewriter.start(settings, security.credentials(), bandwidth) : null;
+            int threads = settings.get(S3Settings.MIRROR_THREADS);
+            if (threads > 0) {
+                gateway.copier = Copier.start(
+                        new Copier.Means(store, gateway.encryption, remotes, threads, Clock.SYSTEM),
+                        settings.get(S3Settings.MIRROR_INTERVAL));
+            }
             if (!SecuritySettings.checksRights(settings, S3Settings.ACL_ENABLED)) {
                 LOG.warn(
                         "{} is false, so every user with an S3 secret can read, write and delete the objects of"
@@ -162,6 +178,9 @@ public final class S3Gateway implements AutoCloseable {
     private void closeBackground() {
         if (rewriter != null) {
             rewriter.close();
+        }
+        if (copier != null) {
+            copier.close();
         }
         if (securityTasks != null) {
             securityTasks.close();
@@ -278,7 +297,7 @@ public final class S3Gateway implements AutoCloseable {
             throw e;
         }
         LOG.info("The S3 gateway listens on {}, its console on {}", address, console.address());
-        return new S3Gateway(store, logs, metrics, console, server, address, settings, obstacle);
+        return new S3Gateway(store, encryption, logs, metrics, console, server, address, settings, obstacle);
     }
 
     /** Creates a component that may refuse its settings. */

@@ -166,6 +166,22 @@ public final class S3Settings {
             "ozone.s3g.rewrite.bandwidth",
             "100MB",
             "The gateway copies at most this many bytes a second for the rewriter, and less while clients are active. With 0, it copies nothing.");
+    public static final Setting<Integer> MIRROR_THREADS = Setting.integer(
+            "ozone.s3g.mirror.threads",
+            16,
+            0,
+            1024,
+            "The gateway copies this many keys of a mirror at once, for at most two mirrors. With 0, it copies none.");
+    public static final Setting<Duration> MIRROR_INTERVAL = Setting.duration(
+            "ozone.s3g.mirror.interval",
+            "30s",
+            "A mirror rests this long between two passes over its source. After this time, a gateway also continues"
+                    + " the mirror of a silent one. Give all gateways the same value.");
+    public static final Setting<List<String>> REMOTE_NETWORKS = Setting.list(
+            "ozone.s3g.remote.networks",
+            "",
+            "The gateway calls the remotes of mirrors only in these networks, such as 10.0.0.0/8. Empty allows all but"
+                    + " loopback. Link-local, multicast and cloud metadata addresses are always refused.");
     public static final Setting<Duration> SECRET_CACHE_TIME = Setting.duration(
             "ozone.s3g.secret.cache.time",
             "3s",
@@ -327,6 +343,9 @@ public final class S3Settings {
             SMALL_OBJECT_SIZE,
             BLOCK_CACHE_SIZE,
             REWRITE_BANDWIDTH,
+            MIRROR_THREADS,
+            MIRROR_INTERVAL,
+            REMOTE_NETWORKS,
             InfrequentAccess.CODE,
             SECRET_CACHE_TIME,
             ACL_ENABLED,

@@ -18,6 +18,7 @@ import io.ozone.cli.debug.DebugCommands;
 import io.ozone.cli.freon.FreonCommand;
 import io.ozone.cli.group.GetConf;
 import io.ozone.cli.iam.IamCommands;
+import io.ozone.cli.mirror.MirrorCommands;
 import io.ozone.cli.s3.S3Commands;
 import io.ozone.cli.status.StatusCommand;
 import io.ozone.common.error.ErrorCode;
@@ -87,6 +88,7 @@ public final class OzoneCommand {
                         "admin",
                         "Inspect and manage nodes, OM, SCM, safe mode, pipelines, datanodes and containers",
                         AdminCommands::group))
+                .add(word("mirror", "Copy buckets from another S3 store", MirrorCommands::group))
                 .add(word("backup", "Back up OM and SCM, and fetch keys from a backup", OzoneCommand::launched))
                 .add(word("freon", "Generate load and measure performance", FreonCommand::group))
                 .add(word("debug", "Inspect RocksDB stores and Raft logs on disk", DebugCommands::group))

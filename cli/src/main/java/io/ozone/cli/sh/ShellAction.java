@@ -2,13 +2,12 @@ package io.ozone.cli.sh;
 
 import io.ozone.cli.Action;
 import io.ozone.cli.Connection;
+import io.ozone.cli.S3Volume;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.KeyInputStream;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
-import io.ozone.client.VolumeOptions;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.error.OzoneException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -66,25 +65,9 @@ public abstract class ShellAction extends Action {
 
     /** Creates a bucket or a link. Like the gateway, it creates the volume of the S3 buckets with the first one. */
     protected final BucketInfo createIn(OzoneClient client, String volume, Supplier<BucketInfo> creation) {
-        try {
-            return creation.get();
-        } catch (OzoneException e) {
-            if (e.code() != ErrorCode.VOLUME_NOT_FOUND || !volume.equals(s3Volume())) {
-                throw e;
-            }
-        }
-        try {
-            client.createVolume(volume, VolumeOptions.DEFAULT);
-            note(
-                    "Volume %s created for the S3 buckets. As its owner, you have every right on all of them;"
-                            + " 'ozone sh volume update %s --user USER' hands it over.",
-                    volume, volume);
-        } catch (OzoneException e) {
-            if (e.code() != ErrorCode.VOLUME_ALREADY_EXISTS) {
-                throw e;
-            }
-        }
-        return creation.get();
+        return volume.equals(s3Volume())
+                ? S3Volume.withVolume(client, volume, text -> note("%s", text), creation)
+                : creation.get();
     }
 
     public static OzoneBucket bucket(OzoneClient client, Address address) {

@@ -12,6 +12,7 @@ import io.ozone.wire.om.EncryptionScheme;
 import java.util.HashMap;
 import java.util.Map;
 import org.eclipse.jetty.http.HttpFields;
+import org.jspecify.annotations.Nullable;
 
 /** Encryption for the operations: reads what requests ask for, and creates and unwraps the keys of objects. */
 public final class ObjectEncryption {
@@ -101,6 +102,23 @@ public final class ObjectEncryption {
     /** Creates the key of an object that the gateway itself writes; none when the bucket has no default encryption. */
     public ContentKey keyOfNew(String bucket) {
         return newKey(EncryptionRequest.NOTHING.orElse(authorizer.encryption(bucket)));
+    }
+
+    /**
+     * Creates the key of a mirror's copy. What was encrypted at the source gets at least SSE-S3.
+     *
+     * @param rule the bucket's; null = it has none
+     */
+    public ContentKey keyOfCopy(@Nullable DefaultEncryption rule, boolean wasEncrypted) {
+        ContentKey key = newKey(EncryptionRequest.NOTHING.orElse(rule));
+        return key == ContentKey.NONE && wasEncrypted
+                ? newKey(new EncryptionRequest(EncryptionScheme.SSE_S3, "", "", null, null))
+                : key;
+    }
+
+    /** Unwraps the key of an object or upload that has no customer's key. */
+    public ContentKey keyOf(Encryption stored) {
+        return key(stored, null);
     }
 
     private ContentKey newKey(EncryptionRequest requested) {

@@ -17,6 +17,7 @@ import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyInputStream;
 import io.ozone.client.KeyOutputStream;
 import io.ozone.client.KeyPage;
+import io.ozone.client.Mirrors;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.Page;
@@ -47,6 +48,7 @@ import io.ozone.wire.om.EntryGrant;
 import io.ozone.wire.om.ExplainAccessQuery;
 import io.ozone.wire.om.ExplainedAccess;
 import io.ozone.wire.om.KeyLock;
+import io.ozone.wire.om.MirrorWrite;
 import io.ozone.wire.om.Versioning;
 import io.ozone.wire.security.KeyLoginReply;
 import io.ozone.wire.security.KeyLoginRequest;
@@ -121,6 +123,16 @@ public final class OzoneObjectStore implements ObjectStore {
     /** Returns when OM's leader has answered a query. */
     public void ping() {
         gateway.services();
+    }
+
+    public Mirrors mirrors() {
+        return gateway.mirrors(volume);
+    }
+
+    /** The same store for the copier of a mirror, which acts as the bucket's owner. Cheap; do not close it. */
+    public ObjectStore mirroring(String owner, MirrorWrite write) {
+        return new OzoneObjectStore(
+                gateway, gateway.as(owner).mirroring(write), volume, layout, smallBlocks, bucketIds, withSnapshots);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.object;
 
+import com.google.common.base.Suppliers;
 import io.ozone.access.action.Action;
 import io.ozone.client.DeleteOptions;
 import io.ozone.client.DeleteResult;
@@ -30,6 +31,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Deletes up to 1,000 objects or versions; each has its own result. A missing one counts as deleted.
@@ -79,8 +82,12 @@ public final class DeleteObjects implements Operation {
             throw S3Error.INVALID_REQUEST.failure(
                     "A list of objects to delete needs a Content-MD5, an x-amz-checksum or a signed body");
         }
-        Order order = read(payload.readWhole(MAX_BODY_BYTES));
         String bucket = exchange.target().bucket();
+        Supplier<Boolean> hasForeignIds =
+                Suppliers.memoize(() -> caller.store().access(bucket).getForeignIds());
+        Order order = read(
+                payload.readWhole(MAX_BODY_BYTES),
+                id -> VersionName.isId(id) || (VersionName.isForeignId(id) && hasForeignIds.get()));
         boolean bypass = ObjectLocks.bypassesGovernance(exchange);
         keepForbidden(exchange, caller, order, bypass);
         exchange.throttle().admit();
@@ -194,7 +201,7 @@ public final class DeleteObjects implements Operation {
         return condition.equals(Condition.getDefaultInstance());
     }
 
-    private static Order read(ByteBuffer document) {
+    private static Order read(ByteBuffer document, Predicate<String> isId) {
         XmlReader xml = new XmlReader(document);
         xml.root("Delete");
         boolean quiet = false;
@@ -207,7 +214,7 @@ public final class DeleteObjects implements Operation {
                 if (++count > MAX_KEYS) {
                     throw S3Error.MALFORMED_XML.failure("The list names more than %d objects; split it", MAX_KEYS);
                 }
-                readObject(xml, order);
+                readObject(xml, order, isId);
             } else {
                 throw S3Error.MALFORMED_XML.failure("A list of objects to delete has no element '%s'", element);
             }
@@ -219,7 +226,7 @@ public final class DeleteObjects implements Operation {
         return new Order(order.conditions(), order.refused(), quiet);
     }
 
-    private static void readObject(XmlReader xml, Order order) {
+    private static void readObject(XmlReader xml, Order order, Predicate<String> isId) {
         String key = null;
         String versionId = "";
         String etag = null;
@@ -242,7 +249,7 @@ public final class DeleteObjects implements Operation {
         }
         VersionName name = new VersionName(key, versionId);
         try {
-            check(name, unknown);
+            check(name, unknown, isId);
             Condition condition = WriteConditions.toDelete(etag, time, size);
             if (isNone(condition) || !order.conditions().containsKey(name)) {
                 order.conditions().put(name, condition);
@@ -253,11 +260,11 @@ public final class DeleteObjects implements Operation {
     }
 
     /** @param unknown an element that the object has; null = none */
-    private static void check(VersionName name, String unknown) {
+    private static void check(VersionName name, String unknown, Predicate<String> isId) {
         if (unknown != null) {
             throw S3Error.NOT_IMPLEMENTED.failure("%s is not implemented; the object was kept", unknown);
         }
-        if (!name.versionId().isEmpty() && !VersionName.isId(name.versionId())) {
+        if (!name.versionId().isEmpty() && !isId.test(name.versionId())) {
             throw S3Error.INVALID_ARGUMENT.failure("Invalid version id specified: '%s'", name.versionId());
         }
         ObjectKeys.requireShort(name.key());

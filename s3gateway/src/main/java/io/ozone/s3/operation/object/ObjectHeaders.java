@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -57,6 +58,13 @@ public final class ObjectHeaders {
     /** Whether a header without x-amz is stored with the object. @param name lower case */
     static boolean isKept(String name) {
         return SYSTEM.contains(name);
+    }
+
+    /** Reads the metadata from the headers of another store's response. */
+    public static Map<String, String> toStore(Map<String, List<String>> headers) {
+        HttpFields.Mutable fields = HttpFields.build();
+        headers.forEach((name, values) -> values.forEach(value -> fields.add(name, value)));
+        return toStore(fields);
     }
 
     /** Reads the metadata from the headers of a PUT. */

@@ -1,0 +1,34 @@
+package io.ozone.s3.mirror;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Throwables;
+import io.ozone.common.error.OzoneException;
+import java.util.Objects;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Says what has gone wrong, for the status of a mirror. */
+final class Failures {
+    private static final int LONGEST = 400;
+
+    private Failures() {}
+
+    static String describe(Throwable failure) {
+        return Ascii.truncate(text(failure), LONGEST, "...");
+    }
+
+    private static String text(Throwable failure) {
+        for (Throwable cause : Throwables.getCausalChain(failure)) {
+            if (cause instanceof NotCopied || cause instanceof OzoneException) {
+                return String.valueOf(cause.getMessage());
+            }
+            if (cause instanceof S3Exception refusal && refusal.awsErrorDetails() != null) {
+                return "The source answers %d %s: %s"
+                        .formatted(
+                                refusal.statusCode(),
+                                Objects.toString(refusal.awsErrorDetails().errorCode(), ""),
+                                Objects.toString(refusal.awsErrorDetails().errorMessage(), "no message"));
+            }
+        }
+        return Objects.toString(failure.getMessage(), failure.toString());
+    }
+}
