@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
+import io.ozone.kv.Tx;
+import io.ozone.om.command.OmStateMachine;
 import io.ozone.om.snapshot.SnapshotReader;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.om.ChangeMirrorCommand;
 import io.ozone.wire.om.Key;
@@ -136,6 +139,19 @@ class MirrorTest {
         replica.must(report(Step.TAKE, LEASE, changes()));
 
         assertThat(replica.refused(report(Step.PROMOTE, LEASE, 0))).isEqualTo(ErrorCode.INVALID_STATE);
+    }
+
+    @Test
+    void aRestoredMirrorIsPaused() {
+        Tx tx = replica.store().begin();
+        tx.put(OmTables.META, OmTables.RESTORED, 1L);
+        OmCommand.Builder confirm = OmCommand.newBuilder();
+        confirm.getConfirmRestoreBuilder();
+
+        new OmStateMachine().apply(tx, new Stamp(replica.index() + 1, 1), confirm.build());
+
+        assertThat(tx.get(OmTables.MIRRORS, Rows.bucket(V, B)).orElseThrow().getPaused())
+                .isTrue();
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.ozone.cli.mirror;
 
+import com.google.common.base.Strings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.text.PrintableText;
+import io.ozone.s3.mirror.Losses;
 import io.ozone.server.console.Ages;
 import io.ozone.server.status.Problem;
 import io.ozone.wire.om.Mirror;
@@ -95,7 +97,7 @@ final class MirrorText {
         if (mirror.getBytesPerSecond() > 0) {
             lines.add("Bandwidth:     " + Units.formatSize(mirror.getBytesPerSecond()) + "/s");
         }
-        lines.addAll(losses(state, unfinished(state)));
+        lines.addAll(losses(mirror.getBucket(), state, unfinished(state)));
         return printable(lines);
     }
 
@@ -105,7 +107,7 @@ final class MirrorText {
         return isFirst ? state.getRunning() : state.getCopied();
     }
 
-    static List<String> losses(MirrorState state, MirrorPass pass) {
+    static List<String> losses(String bucket, MirrorState state, MirrorPass pass) {
         List<String> lines = new ArrayList<>();
         if (state.getLostSettingsCount() > 0) {
             lines.addAll(List.of("", "Settings that are not copied:"));
@@ -114,6 +116,11 @@ final class MirrorText {
         if (pass.getFindingCount() > 0) {
             lines.addAll(List.of("", "Not copied:"));
             lines.addAll(findings(pass));
+        }
+        if (!lines.isEmpty()) {
+            lines.add("");
+            lines.add("To do without these: ozone mirror promote %s --accept-losses %s"
+                    .formatted(bucket, Losses.code(pass, state.getLostSettingsList())));
         }
         return lines;
     }
@@ -150,8 +157,14 @@ final class MirrorText {
         fields.put("doneBytes", state.hasRunning() ? state.getRunning().getBytes() : null);
         fields.put("secondsLeft", timeLeft(mirror).map(Duration::toSeconds).orElse(null));
         fields.put("bandwidth", mirror.getBytesPerSecond() == 0 ? null : mirror.getBytesPerSecond());
+        fields.putAll(lossFields(state, unfinished(state)));
+        return fields;
+    }
+
+    static Map<String, @Nullable Object> lossFields(MirrorState state, MirrorPass pass) {
+        Map<String, @Nullable Object> fields = findingFields(pass);
         fields.put("lostSettings", state.getLostSettingsList());
-        fields.putAll(findingFields(unfinished(state)));
+        fields.put("lossCode", Strings.emptyToNull(Losses.code(pass, state.getLostSettingsList())));
         return fields;
     }
 

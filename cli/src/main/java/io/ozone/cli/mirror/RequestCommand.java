@@ -83,22 +83,20 @@ abstract class RequestCommand extends MirrorAction {
 
     @Command(
             description = {
-                "Copy the rest, also changed tags and locks and the lifecycle, and then make the mirror an ordinary"
+                "Copy the rest, also changed tags and locks, and then make the mirror an ordinary"
                         + " bucket. Stop the writes to the source first.",
                 "The bucket stays a mirror, and the exit code is 1, if keys or settings can't be copied."
             },
             footerHeading = EXAMPLES,
-            footer = {"  ozone mirror promote photos", "  ozone mirror promote photos --accept-losses"})
+            footer = {"  ozone mirror promote photos", "  ozone mirror promote photos --accept-losses 3f9a12c0"})
     static final class Promote extends RequestCommand {
         @Option(
                 names = "--accept-losses",
-                description = "Promote without the keys and settings that the status names as not copied.")
-        private boolean acceptsLosses;
+                paramLabel = "CODE",
+                description = "Promote without the keys and settings that are not copied. The status shows their code.")
+        private String acceptedLosses = "";
 
-        @Option(
-                names = "--force",
-                description = "Promote at once, without the source. The bucket keeps what it has, and gets no"
-                        + " lifecycle.")
+        @Option(names = "--force", description = "Promote at once, without the source. The bucket keeps what it has.")
         private boolean force;
 
         @Override
@@ -115,7 +113,7 @@ abstract class RequestCommand extends MirrorAction {
                             mirrors,
                             MirrorRequest.newBuilder()
                                     .setKind(MirrorPass.Kind.LAST)
-                                    .setAcceptsLosses(acceptsLosses))
+                                    .setAcceptedLosses(acceptedLosses))
                     .ifPresentOrElse(this::refuse, () -> done(""));
         }
 
@@ -133,13 +131,12 @@ abstract class RequestCommand extends MirrorAction {
             }
             succeeded = false;
             List<String> lines = new ArrayList<>();
-            lines.add("Bucket " + bucket + " is still a mirror. Correct these, or repeat with --accept-losses.");
-            lines.addAll(MirrorText.losses(state, state.getAnswered()));
+            lines.add("Bucket " + bucket + " is still a mirror.");
+            lines.addAll(MirrorText.losses(bucket, state, state.getAnswered()));
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             fields.put("bucket", bucket);
             fields.put("promoted", false);
-            fields.put("lostSettings", state.getLostSettingsList());
-            fields.putAll(MirrorText.findingFields(state.getAnswered()));
+            fields.putAll(MirrorText.lossFields(state, state.getAnswered()));
             output().lines(MirrorText.printable(lines), fields);
         }
     }

@@ -3,6 +3,7 @@ package io.ozone.om.command;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
+import io.ozone.om.command.mirror.MirrorCommands;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.state.Stamp;
@@ -24,6 +25,9 @@ final class ReadOnly {
     }
 
     static OmReply confirmRestore(Tx tx, Stamp stamp, OmCommand command) {
+        if (tx.contains(OmTables.META, OmTables.RESTORED)) {
+            MirrorCommands.pauseAll(tx);
+        }
         tx.delete(OmTables.META, OmTables.RESTORED);
         return OmReply.getDefaultInstance();
     }

@@ -80,6 +80,7 @@ record KeySync(SourceObjects source, Target target, VersionCopy copies, boolean 
             throw new NotCopied("A newer version is copied already, and is locked", null);
         }
         copies.copy(version, () -> {
+            newer.stream().filter(one -> !one.isMarker()).forEach(this::requireReadable);
             while (!newer.isEmpty()) {
                 delete(newer.getLast(), counts);
                 newer.removeLast();
@@ -87,6 +88,11 @@ record KeySync(SourceObjects source, Target target, VersionCopy copies, boolean 
         });
         counts.setCopiedVersions(counts.getCopiedVersions() + 1)
                 .setCopiedBytes(counts.getCopiedBytes() + version.length());
+    }
+
+    /** The source may have archived it since it was copied. */
+    private void requireReadable(Version newer) {
+        source.read(newer).abort();
     }
 
     private boolean isLocked(Version local) {

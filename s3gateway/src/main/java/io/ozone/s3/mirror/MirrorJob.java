@@ -14,7 +14,6 @@ import io.ozone.wire.om.MirrorPass;
 import io.ozone.wire.om.MirrorState;
 import io.ozone.wire.om.ReportMirrorCommand;
 import io.ozone.wire.om.ReportMirrorCommand.Step;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.IntConsumer;
@@ -118,12 +117,15 @@ final class MirrorJob {
         ObjectStore store = target.store();
         MirrorPass begun = choosePass();
         MirrorPass.Kind kind = begun.getKind();
+        if (kind == MirrorPass.Kind.LAST && mirror.getLease() != 0) {
+            throw ErrorCode.NOT_READY.failure("The gateway that ran the last pass has stopped");
+        }
         boolean verifies = kind == MirrorPass.Kind.VERIFY || kind == MirrorPass.Kind.VERIFY_BYTES;
         SourceSettings settings = new SourceSettings(s3, mirror.getSourceBucket());
         SourceListing source = new SourceListing(s3, mirror.getSourceBucket(), settings.hasVersions());
         requireSameBucket(s3, new KeyWalk(source, KeyWalk.listingOf(store, bucket), ""));
         if (!verifies) {
-            settings.applyTo(store, bucket, false);
+            settings.applyTo(store, bucket);
         }
         PassRun pass = new PassRun(bucket, begun, means.clock());
         synchronized (this) {
@@ -145,31 +147,18 @@ final class MirrorJob {
         }
         MirrorPass done = pass.progress();
         if (kind == MirrorPass.Kind.LAST && mayPromote(done, settings)) {
-            settings.applyTo(store, bucket, true);
-            if (mayPromote(done, settings)) {
-                abortUploads(target);
-                if (!report(Step.PROMOTE)) {
-                    throw ErrorCode.NOT_READY.failure("OM has not confirmed the promotion");
-                }
+            abortUploads(target);
+            if (!report(Step.PROMOTE)) {
+                throw ErrorCode.NOT_READY.failure("OM has not confirmed the promotion");
             }
         }
-        end(done, settings);
+        end(done);
         return done;
     }
 
-    /** An administrator has accepted only the losses that the mirror's status has shown. */
     private boolean mayPromote(MirrorPass last, SourceSettings settings) {
-        MirrorState shown =
-                mirror.getRequest().getAcceptsLosses() ? mirror.getState() : MirrorState.getDefaultInstance();
-        return shown.getLostSettingsList().containsAll(settings.lost())
-                && last.getFindingCount() <= shown.getCopied().getFindingCount()
-                && namesIn(shown.getCopied()).containsAll(namesIn(last));
-    }
-
-    private static List<MirrorFinding> namesIn(MirrorPass pass) {
-        return pass.getFindingsList().stream()
-                .map(finding -> finding.toBuilder().clearReason().build())
-                .toList();
+        String losses = Losses.code(last, settings.lost());
+        return losses.isEmpty() || losses.equals(mirror.getRequest().getAcceptedLosses());
     }
 
     /** A request takes the place of a pass that is under way. */
@@ -187,12 +176,9 @@ final class MirrorJob {
                 .build();
     }
 
-    private synchronized void end(MirrorPass done, SourceSettings settings) {
+    private synchronized void end(MirrorPass done) {
         running = null;
-        state.clearRunning()
-                .setLatest(done.toBuilder().clearFindings())
-                .clearLostSettings()
-                .addAllLostSettings(settings.lost());
+        state.clearRunning().setLatest(done.toBuilder().clearFindings());
         if (done.getKind() == MirrorPass.Kind.COPY || done.getKind() == MirrorPass.Kind.LAST) {
             state.setCopied(done);
         }

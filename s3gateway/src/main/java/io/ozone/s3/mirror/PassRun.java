@@ -64,7 +64,7 @@ final class PassRun {
                 PrintableText.of(finding.getKey()),
                 PrintableText.of(finding.getVersionId()),
                 PrintableText.of(finding.getReason()));
-        pass.setFindingCount(pass.getFindingCount() + 1);
+        pass.setFindingCount(pass.getFindingCount() + 1).setFindingSum(pass.getFindingSum() + Losses.hash(finding));
         if (pass.getFindingsCount() < KEPT_FINDINGS) {
             pass.addFindingsBuilder()
                     .setKey(shortened(finding.getKey()))

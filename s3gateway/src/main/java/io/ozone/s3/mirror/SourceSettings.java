@@ -84,12 +84,11 @@ final class SourceSettings {
         return List.copyOf(lost);
     }
 
-    /** @param withLifecycle only for the promotion, since the source's lifecycle decides until then */
-    void applyTo(ObjectStore store, String bucket, boolean withLifecycle) {
+    void applyTo(ObjectStore store, String bucket) {
         if (hasVersions() && store.bucket(bucket).versioning() != versioning) {
             store.setVersioning(bucket, versioning);
         }
-        for (BucketConfigurationKind kind : differences(store, bucket, withLifecycle)) {
+        for (BucketConfigurationKind kind : differences(store, bucket)) {
             try {
                 wanted.getOrDefault(kind, Optional.empty())
                         .ifPresentOrElse(
@@ -111,16 +110,15 @@ final class SourceSettings {
         if (hasVersions() && store.bucket(bucket).versioning() != versioning) {
             names.add("versioning");
         }
-        differences(store, bucket, false).forEach(kind -> names.add(nameOf(kind)));
+        differences(store, bucket).forEach(kind -> names.add(nameOf(kind)));
         return names;
     }
 
-    private List<BucketConfigurationKind> differences(ObjectStore store, String bucket, boolean withLifecycle) {
+    private List<BucketConfigurationKind> differences(ObjectStore store, String bucket) {
         return wanted.entrySet().stream()
                 .filter(setting -> switch (setting.getKey()) {
-                    case LIFECYCLE -> withLifecycle;
                     // A mirror may be protected better than its source.
-                    case ENCRYPTION, PUBLIC_ACCESS_BLOCK ->
+                    case ENCRYPTION, PUBLIC_ACCESS_BLOCK, OWNERSHIP_CONTROLS ->
                         setting.getValue().isPresent()
                                 && find(store, bucket, setting.getKey()).isEmpty();
                     case OBJECT_LOCK -> setting.getValue().isPresent();

@@ -80,7 +80,7 @@ final class ShownFields {
             "source_bucket",
             "paused",
             "request",
-            "accepts_losses",
+            "accepted_losses",
             "accepts_source",
             "endpoint",
             // Block space and groups.

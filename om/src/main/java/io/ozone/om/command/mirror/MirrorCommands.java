@@ -27,14 +27,9 @@ public final class MirrorCommands {
     private MirrorCommands() {}
 
     public static OmReply setRemote(Tx tx, Stamp stamp, SetRemoteCommand command) {
-        List<Mirror> following = new ArrayList<>();
-        try (Cursor<String, Mirror> mirrors = tx.scan(OmTables.MIRRORS, null, null)) {
-            while (mirrors.next()) {
-                if (mirrors.value().getRemote().equals(command.getName())) {
-                    following.add(mirrors.value());
-                }
-            }
-        }
+        List<Mirror> following = all(tx).stream()
+                .filter(mirror -> mirror.getRemote().equals(command.getName()))
+                .toList();
         if (command.hasRemote()) {
             tx.put(OmTables.REMOTES, command.getName(), command.getRemote());
             following.forEach(mirror -> store(tx, restarted(mirror)));
@@ -48,6 +43,21 @@ public final class MirrorCommands {
                             + ". Promote it first, with 'ozone mirror promote'");
         }
         return OmReply.getDefaultInstance();
+    }
+
+    /** A restore can bring back a mirror that was promoted, and whose source has been emptied since. */
+    public static void pauseAll(Tx tx) {
+        all(tx).forEach(mirror -> store(tx, restarted(mirror).setPaused(true)));
+    }
+
+    private static List<Mirror> all(Reader rows) {
+        List<Mirror> all = new ArrayList<>();
+        try (Cursor<String, Mirror> mirrors = rows.scan(OmTables.MIRRORS, null, null)) {
+            while (mirrors.next()) {
+                all.add(mirrors.value());
+            }
+        }
+        return all;
     }
 
     /** Clients may write to the source again after an interrupted promotion, so it must not continue by itself. */

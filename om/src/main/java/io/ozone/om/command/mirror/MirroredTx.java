@@ -131,6 +131,8 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
                 .setCreatedMillis(source.getModifiedMillis())
                 .setModifiedMillis(source.getModifiedMillis())
                 .setEtag(source.getEtag())
+                // Otherwise a former owner of the bucket would keep the rights of a writer.
+                .setStoredByOwner(false)
                 .clearLock()
                 .clearMetadata()
                 .addAllMetadata(key.getMetadataList().stream()

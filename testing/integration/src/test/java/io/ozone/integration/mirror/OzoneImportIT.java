@@ -87,7 +87,11 @@ final class OzoneImportIT extends ImportContract {
             assertThat(done.exitCode()).isOne();
             assertThat(done.out()).contains("customer: The source refuses it", "policy: it is about");
         });
-        mirror("promote losses-new --accept-losses");
+        assertThat(tryMirror("promote losses-new --accept-losses 00000000").exitCode())
+                .isOne();
+        mirror(created.out()
+                .substring(created.out().indexOf("promote losses-new"))
+                .strip());
         assertThat(BucketContent.of(target, "losses-new"))
                 .singleElement()
                 .asString()
