@@ -38,6 +38,7 @@ class SchemaTest {
                     io.ozone.wire.security.Token.getDescriptor(),
                     io.ozone.wire.security.ConsolePass.getDescriptor(),
                     io.ozone.wire.om.RewriteBatch.getDescriptor(),
+                    io.ozone.wire.om.Mirror.getDescriptor(),
                     Amount.getDescriptor(),
                     Manifest.getDescriptor())
             .map(Descriptor::getFile)
