@@ -156,8 +156,10 @@ class AccessKeySimulation {
                 }
                 continue;
             }
-            OmCommand command =
-                    (OmCommand) calls.next(OmCommand.newBuilder().setCaller(BOB).build(), rows);
+            OmCommand command = random.nextInt(10) == 0
+                    ? rename(calls)
+                    : (OmCommand)
+                            calls.next(OmCommand.newBuilder().setCaller(BOB).build(), rows);
             OmReply reply = ServedOm.unlessRefused(service.submit(key, command), where);
             if (reply != null) {
                 served.add(command.getCommandCase().name());
@@ -169,6 +171,15 @@ class AccessKeySimulation {
                 rows = after;
             }
         }
+    }
+
+    /** A rename needs three rights and two fitting names, which hardly any random call has. */
+    private static OmCommand rename(RandomCalls calls) {
+        String bucket = calls.pick(List.of("flat", "tree"));
+        String from = calls.pick(RandomCalls.NAMES);
+        String to = calls.pick(RandomCalls.NAMES);
+        return (bucket.equals("tree") ? Commands.renamePath(V, bucket, from, to) : Commands.rename(V, bucket, from, to))
+                .toBuilder().setCaller(BOB).build();
     }
 
     private boolean may(Act act, String name) {
