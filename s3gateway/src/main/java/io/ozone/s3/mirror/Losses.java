@@ -26,6 +26,13 @@ public final class Losses {
         return hash(finding.getKey() + "\0" + finding.getVersionId());
     }
 
+    /** A finding can stand for a whole key, or for a null version that is overwritten later. */
+    static long hash(List<Version> ofKey) {
+        return ofKey.stream()
+                .mapToLong(version -> hash(version.id() + "\0" + version.etag() + "\0" + version.modifiedMillis()))
+                .sum();
+    }
+
     private static long hash(String text) {
         return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).asLong();
     }

@@ -109,6 +109,9 @@ final class PassRun {
         } catch (IOException | RuntimeException e) {
             counts.addFindingsBuilder().setKey(key.name()).setReason(Failures.describe(e));
         }
+        if (counts.getFindingsCount() > 0) {
+            counts.setFindingSum(Losses.hash(key.source()));
+        }
         return counts.build();
     }
 
@@ -128,6 +131,7 @@ final class PassRun {
                 .setBytes(pass.getBytes() + counts.getBytes())
                 .setCopiedVersions(pass.getCopiedVersions() + counts.getCopiedVersions())
                 .setCopiedBytes(pass.getCopiedBytes() + counts.getCopiedBytes())
+                .setFindingSum(pass.getFindingSum() + counts.getFindingSum())
                 .setDeletedVersions(pass.getDeletedVersions() + counts.getDeletedVersions());
         counts.getFindingsList().forEach(this::addFinding);
     }

@@ -59,6 +59,8 @@ final class SourceSettings {
                 document(StoredConfiguration.OBJECT_LOCK)
                         .filter(text -> text.contains(">Enabled<"))
                         .map(text -> parse(StoredConfiguration.OBJECT_LOCK, text)));
+        // Unless today's rules are copied, the mirror has none: earlier ones could delete what the source keeps.
+        wanted.put(BucketConfigurationKind.LIFECYCLE, Optional.empty());
         for (StoredConfiguration setting : StoredConfiguration.values()) {
             if (setting != StoredConfiguration.OBJECT_LOCK) {
                 unlessLost(
@@ -100,6 +102,9 @@ final class SourceSettings {
                     throw e;
                 }
                 lost.add(nameOf(kind) + ": " + Failures.describe(e));
+                if (kind == BucketConfigurationKind.LIFECYCLE) {
+                    store.deleteConfiguration(bucket, kind);
+                }
             }
         }
     }

@@ -65,18 +65,27 @@ final class OzoneImportIT extends ImportContract {
                 .toList();
     }
 
-    @Test
-    void whatCannotBeCopiedIsNamedAndBlocksThePromotionUntilItIsAccepted() {
-        source.createBucket(request -> request.bucket("losses"));
-        put("losses", "readable", 1);
-        byte[] key = new byte[32];
+    private void putWithCustomerKey(String content) {
         source.putObject(
                 request -> request.bucket("losses")
                         .key("customer")
                         .sseCustomerAlgorithm("AES256")
-                        .sseCustomerKey(Base64.getEncoder().encodeToString(key))
+                        .sseCustomerKey(Base64.getEncoder().encodeToString(new byte[32]))
                         .sseCustomerKeyMD5("cLyPS3KoaSFGi/joRB3OUQ=="),
-                RequestBody.fromString("secret"));
+                RequestBody.fromString(content));
+    }
+
+    private static String proposedPromotion(Invocation status) {
+        return status.out()
+                .substring(status.out().indexOf("promote losses-new"))
+                .strip();
+    }
+
+    @Test
+    void whatCannotBeCopiedIsNamedAndBlocksThePromotionUntilItIsAccepted() {
+        source.createBucket(request -> request.bucket("losses"));
+        put("losses", "readable", 1);
+        putWithCustomerKey("secret");
         source.putBucketPolicy(request -> request.bucket("losses").policy(policy("losses", "source")));
 
         Invocation created = tryMirror("create old/losses --name losses-new --owner admin --wait");
@@ -87,11 +96,10 @@ final class OzoneImportIT extends ImportContract {
             assertThat(done.exitCode()).isOne();
             assertThat(done.out()).contains("customer: The source refuses it", "policy: it is about");
         });
-        assertThat(tryMirror("promote losses-new --accept-losses 00000000").exitCode())
-                .isOne();
-        mirror(created.out()
-                .substring(created.out().indexOf("promote losses-new"))
-                .strip());
+        putWithCustomerKey("written after the losses were shown");
+        Invocation outdated = tryMirror(proposedPromotion(created));
+        assertThat(outdated.exitCode()).isOne();
+        mirror(proposedPromotion(outdated));
         assertThat(BucketContent.of(target, "losses-new"))
                 .singleElement()
                 .asString()
