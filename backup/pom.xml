@@ -14,5 +14,10 @@
   <dependencies>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-scm</artifactId></dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId>
+      <exclusions><exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></dependency>
   </dependencies>
 </project>

@@ -22,6 +22,12 @@
       <exclusions><exclusion><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-okhttp</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-grpc-managed-channel</artifactId><scope>runtime</scope></dependency>
+    <!-- Only for the package s3, which most daemons don't use. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><optional>true</optional>
+      <exclusions><exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId><optional>true</optional></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-common</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -29,7 +35,9 @@
 
   <build>
     <resources>
-      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+      <!-- The templates of JavaScript look like Maven's properties. -->
+      <resource><directory>src/main/resources</directory><excludes><exclude>**/*.properties</exclude></excludes></resource>
+      <resource><directory>src/main/resources</directory><includes><include>**/*.properties</include></includes><filtering>true</filtering></resource>
     </resources>
   </build>
 </project>

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * The encrypted files of one backup. Each is sealed with AES-GCM for its name, so a file that is damaged, cut or
  * renamed can't be read. Only this class and {@link History} know the names.
  */
-public final class Archive {
+public final class Archive implements AutoCloseable {
     public static final String KEY_VARIABLE = "OZONE_BACKUP_KEY";
     static final int PIECE_BYTES = 4 << 20;
     /** Enough for the manifest of a store of 4 TB. */
@@ -77,7 +77,13 @@ public final class Archive {
                         "A backup needs its key in %s or %1$s_FILE. For a new backup, create one with 'openssl rand -hex 32',"
                                 + " and keep it outside of the cluster",
                         KEY_VARIABLE));
-        return new Archive(Destination.of(where, settings.get(BackupSettings.S3_REGION), environment), key);
+        Destination destination = Destination.of(where, settings.get(BackupSettings.S3_REGION), environment);
+        try {
+            return new Archive(destination, key);
+        } catch (RuntimeException e) {
+            destination.close();
+            throw e;
+        }
     }
 
     /** The files of one group. */
@@ -202,6 +208,12 @@ public final class Archive {
 
     static String hashOfPiece(String name) {
         return PIECE.matcher(name).replaceFirst("$1");
+    }
+
+    /** Frees the connections to an S3 destination. */
+    @Override
+    public void close() {
+        destination.close();
     }
 
     @Override

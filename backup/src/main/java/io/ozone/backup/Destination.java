@@ -3,11 +3,12 @@ package io.ozone.backup;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Units;
+import java.net.ProxySelector;
 import java.util.List;
 import java.util.Optional;
 
 /** Where a backup's files are stored. All methods throw IO_ERROR when the storage fails. */
-interface Destination {
+interface Destination extends AutoCloseable {
     /** Stores the file durably, completely or not at all. */
     void put(String name, byte[] content);
 
@@ -19,10 +20,13 @@ interface Destination {
 
     void delete(String name);
 
+    @Override
+    default void close() {}
+
     /** @param text a directory, or the URL of a bucket with a prefix */
     static Destination of(String text, String region, Environment environment) {
         if (text.matches("(?i)https?://.*")) {
-            return new S3Destination(text, region, environment);
+            return new S3Destination(text, region, environment, ProxySelector.getDefault());
         }
         if (text.isBlank() || text.matches("(?i)(?!file:)\\w+://.*")) {
             throw ErrorCode.INVALID_ARGUMENT.failure(

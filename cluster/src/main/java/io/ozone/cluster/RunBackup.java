@@ -101,17 +101,26 @@ final class RunBackup extends DaemonCommand {
                     "--keep and %s need a unit, as in %sd", BackupSettings.KEEP.name(), given.get());
         }
         Archive archive = Archive.open(settings, Environment.ofProcess());
+        try {
+            requireNotShorter(archive, settings, given.filter(any -> !shorten));
+        } catch (RuntimeException e) {
+            // A node tries again for as long as the destination is unreachable.
+            archive.close();
+            throw e;
+        }
+        return archive;
+    }
+
+    private static void requireNotShorter(Archive archive, Settings settings, Optional<String> given) {
         Optional<Duration> stored =
                 archive.findInfo(archive.histories(Group.OM)).map(info -> Duration.ofMillis(info.getKeepMillis()));
         if (given.isPresent()
-                && !shorten
                 && stored.filter(before -> settings.get(BackupSettings.KEEP).compareTo(before) < 0)
                         .isPresent()) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "The backup keeps %s, and '%s' is shorter. To delete the older states, add --shorten",
                     Ages.of(stored.get()), given.get());
         }
-        return archive;
     }
 
     @Override

@@ -160,8 +160,11 @@ final class RunNode extends DaemonCommand {
         Node.Options options = options(settings);
         List<String> shared = SharedNames.of(settings);
         // A missing key must not go unnoticed until the backup is needed.
-        Optional<String> backup = backupTo.map(
-                any -> Archive.open(settings, Environment.ofProcess()).toString());
+        Optional<String> backup = backupTo.map(any -> {
+            try (Archive archive = Archive.open(settings, Environment.ofProcess())) {
+                return archive.toString();
+            }
+        });
         options.directories().warnings().forEach(this::warn);
         DaemonLog.requestsToFile(logDirectory());
         Node node = closeAtExit(

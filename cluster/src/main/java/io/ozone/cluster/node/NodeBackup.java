@@ -54,8 +54,8 @@ final class NodeBackup implements AutoCloseable {
         String lastFailure = "";
         try {
             while (true) {
-                try {
-                    writeIfFree(destination.get());
+                try (Archive archive = destination.get()) {
+                    writeIfFree(archive);
                 } catch (RuntimeException e) {
                     if (!lastFailure.equals(String.valueOf(e.getMessage())) && !thread.isInterrupted()) {
                         lastFailure = String.valueOf(e.getMessage());
