@@ -21,7 +21,7 @@ groups:
         expr: ozone_recon_problems{severity="WARNING"} > 0
         for: 1h
         labels: {severity: info}
-        annotations: {summary: "Space, a quota, a disk or deletions need attention"}
+        annotations: {summary: "Space, a quota, a disk, a mirror or deletions need attention"}
       - alert: OzoneReconAbsent
         expr: absent(ozone_recon_problems)
         for: 10m
@@ -72,6 +72,12 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations: {summary: "OM will soon free blocks that a backup refers to"}
+      # The limit follows the duration of each mirror's passes. During the first copy, both values are NaN.
+      - alert: OzoneMirrorBehind
+        expr: ozone_om_mirror_lag_seconds > ozone_om_mirror_lag_limit_seconds unless ozone_om_mirror_paused == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A mirror lacks recent changes of its source"}
       - alert: OzoneCertificateExpires
         expr: ozone_certificate_expiry_days < 14
         for: 1h

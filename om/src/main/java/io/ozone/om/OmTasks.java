@@ -115,6 +115,7 @@ final class OmTasks {
         HoldExpiry holds = new HoldExpiry(proposals, time, settings.get(OmSettings.LONGEST_HOLD));
         holds.describe(metrics, clock::millis);
         tasks.add(HOLD_EXPIRY, settings.get(OmSettings.KEY_DELETION_INTERVAL), holds);
+        MirrorGauges.describe(metrics, proposals, clock::millis);
         Duration lease = settings.get(OmSettings.BLOCK_LEASE_EXPIRE);
         tasks.add(
                 LEASE_CLEANUP,

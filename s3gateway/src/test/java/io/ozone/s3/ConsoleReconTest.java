@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Who reaches Recon's API through the console. */
+/** Who reaches Recon's API and the list of mirrors through the console. */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ConsoleReconTest {
@@ -103,6 +103,19 @@ final class ConsoleReconTest {
         }
         assertThat(new ConsoleClient(gateway.gateway).get(USAGE).body()).contains("InvalidClientTokenId");
         assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void onlyUnrestrictedAdministratorsListMirrors() {
+        String mirrors = "api?/?Action=ListMirrors";
+        for (ConsoleClient client :
+                List.of(signIn(false, "Allow", "ozone:*"), signIn(true, "Deny", "ozone:GetClusterState"))) {
+            assertThat(client.json("GET", USER).at("/may/mirrors").asBoolean()).isFalse();
+            assertThat(client.get(mirrors).statusCode()).isEqualTo(403);
+        }
+        assertThat(new ConsoleClient(gateway.gateway).get(mirrors).statusCode()).isEqualTo(403);
+        assertThat(signIn(true, "Allow", "s3:GetObject").get(mirrors).statusCode())
+                .isEqualTo(200);
     }
 
     @Test

@@ -19,15 +19,19 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The metrics of one daemon, for its {@code /prom} page. Each daemon in a process has its own instance. */
 public final class Metrics implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics collections = new JvmGcMetrics();
+    private final List<RowGauges<?>> ofRows = new CopyOnWriteArrayList<>();
 
     public Metrics() {
         new JvmMemoryMetrics().bindTo(registry);
@@ -65,8 +69,16 @@ public final class Metrics implements AutoCloseable {
                 .register(registry);
     }
 
-    /** Prometheus text format. */
-    public String scrape() {
+    /** @param rows are read once each time that metrics are collected */
+    public <T> RowGauges<T> rows(Supplier<List<T>> rows, Function<T, Tags> labels) {
+        RowGauges<T> gauges = new RowGauges<>(registry, rows, labels);
+        ofRows.add(gauges);
+        return gauges;
+    }
+
+    /** Prometheus text format. Callers take turns, because a series is absent while it is being refreshed. */
+    public synchronized String scrape() {
+        ofRows.forEach(RowGauges::refresh);
         return registry.scrape();
     }
 

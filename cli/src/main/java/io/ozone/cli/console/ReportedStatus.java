@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The output of {@code ozone status --json} for a bug report. */
 @NullMarked
 final class ReportedStatus {
-    private static final Set<String> WITH_NAMES = Set.of("QUOTA", "BACKUP_OVERDUE");
+    private static final Set<String> WITH_NAMES = Set.of("QUOTA", "BACKUP_OVERDUE", "MIRROR");
 
     private ReportedStatus() {}
 
@@ -52,7 +52,7 @@ final class ReportedStatus {
         return withoutNames(out.toString(StandardCharsets.UTF_8));
     }
 
-    /** Problems with quotas name buckets and their owners, and so can the destination of a backup. */
+    /** Problems with quotas and mirrors name buckets or their owners, and so can the destination of a backup. */
     static String withoutNames(String json) {
         JsonNode status = JsonMapper.shared().readTree(json);
         dropNames(status);

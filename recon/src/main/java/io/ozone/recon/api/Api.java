@@ -42,6 +42,7 @@ public final class Api {
                         new BucketRoutes(namespace).all(),
                         new UsageRoutes(namespace).all(),
                         new RewriteRoutes(rewriter).all(),
+                        new MirrorRoutes(namespace).all(),
                         new ActivityRoutes(namespace, load, scm).all())
                 .flatMap(List::stream)
                 .toList();

@@ -55,6 +55,7 @@ final class NamespaceProblems {
                         "Read in the leading OM's log why SCM does not take the blocks",
                         "deletions")));
         ofRewrites(view.rows(), nowMillis).ifPresent(found::add);
+        found.addAll(MirrorProblems.of(view.rows(), nowMillis));
         return found;
     }
 

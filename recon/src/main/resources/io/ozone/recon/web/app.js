@@ -9,15 +9,18 @@ import { buckets, volumes } from './pages/buckets.js';
 import { capacity } from './pages/capacity.js';
 import { container, containers } from './pages/containers.js';
 import { datanodes, groups, pipelines } from './pages/daemons.js';
+import { mirrors } from './pages/mirrors.js';
 import { overview } from './pages/overview.js';
 import { usage } from './pages/usage.js';
 
 const REFRESH_MILLIS = 5000;
 const OLD_MILLIS = 30_000;
-const MENU = { overview, datanodes, containers, pipelines, volumes, buckets, usage, capacity, writes, deletions, groups };
+const MENU = {
+  overview, datanodes, containers, pipelines, volumes, buckets, mirrors, usage, capacity, writes, deletions, groups,
+};
 const ICONS = {
   overview: 'pulse', datanodes: 'server', containers: 'box', pipelines: 'pipeline', volumes: 'layers', buckets: 'bucket',
-  usage: 'pie', capacity: 'chart', writes: 'upload', deletions: 'trash', groups: 'group',
+  mirrors: 'copy', usage: 'pie', capacity: 'chart', writes: 'upload', deletions: 'trash', groups: 'group',
 };
 const PAGES = new Map(Object.entries({ ...MENU, container }));
 

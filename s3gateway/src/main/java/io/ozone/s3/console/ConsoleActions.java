@@ -73,6 +73,7 @@ public final class ConsoleActions {
         all.addAll(new UsableBuckets(authorizer, clock).all());
         all.add(new ShareLinks(authorizer, presigner, address).action());
         all.add(queryRecon);
+        all.add(MirrorsAction.of(this::requireClusterState, clock));
         all.add(new ConsoleAction(
                 ConsoleAction.match("GET", Level.SERVICE, "ExplainAccess", "User", "Of", "Bucket", "Key"),
                 this::requireExplaining,
@@ -114,6 +115,8 @@ public final class ConsoleActions {
                         Map.of(
                                 "cluster",
                                 cluster,
+                                "mirrors",
+                                cluster && caller.rights().isAdministrator(),
                                 "users",
                                 allows(exchange, caller, "iam:ListUsers", Kind.USER.arn("")),
                                 "explain",

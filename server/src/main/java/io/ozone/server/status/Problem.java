@@ -38,6 +38,7 @@ public record Problem(Kind kind, String subject, String title, String detail, St
         DATANODE_STALE(Severity.AT_RISK),
         MEMBER_BEHIND(Severity.AT_RISK),
         BACKUP_OVERDUE(Severity.WARNING),
+        MIRROR(Severity.WARNING),
         STATE_UNKNOWN(Severity.WARNING),
         RECON_BEHIND(Severity.WARNING),
         SPACE_LOW(Severity.WARNING),

@@ -11,7 +11,7 @@ export async function overview() {
     await Promise.all([api('problems', { limit: 4096 }), api('clusterState').then(cluster, failure)]);
   const list = problems.length === 0
     ? h('div.card.notice.good', h('h2', 'Nothing is wrong'),
-      h('p.faint', 'Recon has looked at containers, datanodes, disks, OM, SCM, space, quotas and deletions.'))
+      h('p.faint', 'Recon has looked at containers, datanodes, disks, OM, SCM, space, quotas, mirrors and deletions.'))
     : h('ol.problems', d3.groups(problems, one => one.kind).map(([, same]) =>
       same.slice(0, SHOWN_OF_KIND).map((one, i) => problem(one, i === SHOWN_OF_KIND - 1 ? same.length - i - 1 : 0))));
   return [list, h('h2', 'Cluster'), figures, h('p.faint', TERMS)];

@@ -7,6 +7,7 @@ import { access } from './pages/access.js';
 import { buckets } from './pages/buckets.js';
 import { cluster } from './pages/cluster.js';
 import { group, groups } from './pages/groups.js';
+import { mirrors } from './pages/mirrors.js';
 import { ownKeys } from './pages/own-keys.js';
 import { objects } from './pages/objects.js';
 import { policies, policy } from './pages/policies.js';
@@ -27,6 +28,7 @@ const MENU = [
   { section: 'Identity', label: 'Policies', picture: 'shield', needs: 'policies', pages: { policies, policy } },
   { section: 'Identity', label: 'My keys', picture: 'key', pages: { keys: ownKeys } },
   { section: 'Operations', label: 'Cluster', picture: 'pulse', needs: 'cluster', pages: { cluster } },
+  { section: 'Operations', label: 'Mirrors', picture: 'copy', needs: 'mirrors', pages: { mirrors } },
 ];
 
 const app = document.getElementById('app');

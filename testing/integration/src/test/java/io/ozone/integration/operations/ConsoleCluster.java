@@ -29,6 +29,7 @@ final class ConsoleCluster implements AutoCloseable {
                 .ephemeralPorts()
                 .withRecon()
                 .datanodes(1)
+                .set("ozone.s3g.mirror.threads", "0")
                 .start();
         cluster.awaitWritable(Duration.ofMinutes(2));
         client = cluster.client();

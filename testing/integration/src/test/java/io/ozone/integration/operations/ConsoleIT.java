@@ -7,7 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
 import io.ozone.common.erasure.Schemes;
+import io.ozone.harness.cluster.ReconClient;
 import io.ozone.harness.network.Network;
+import io.ozone.wire.om.MirrorFinding;
+import io.ozone.wire.om.MirrorPass;
+import io.ozone.wire.om.MirrorState;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,7 +32,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -44,6 +51,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** The console in Chromium, checked through S3. Pictures of all pages stay in {@code target/proof/console}. */
 @Timeout(600)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ResourceLock(Network.INTERFACES)
 final class ConsoleIT {
     private static final String ODD_NAME = "<img src=x onerror=alert(1)> #1&a=100%?+.html";
@@ -179,7 +187,9 @@ final class ConsoleIT {
         look("group", "group?name=analysts", "Members", "cleo");
 
         user.signIn(keys.get("ana"));
-        assertThat(user.text()).contains("reports").doesNotContain("payroll", "Users", "Cluster", "Create bucket");
+        assertThat(user.text())
+                .contains("reports")
+                .doesNotContain("payroll", "Users", "Cluster", "Mirrors", "Create bucket");
         user.click("reports");
         user.sees("q1.csv");
         look("denied", "objects?bucket=payroll", "You have no permission");
@@ -520,7 +530,9 @@ final class ConsoleIT {
         user.photograph("policy");
     }
 
+    /** Runs last, because it stops Recon. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void listingsPageAndTheClusterPageShowsReconsProblemsAndTheTraffic() throws IOException {
         createBucket("research");
         setVersioning("research", BucketVersioningStatus.ENABLED);
@@ -570,6 +582,59 @@ final class ConsoleIT {
         user.sees("Survives", "1 up", "Recon does not answer", "Traffic of this gateway");
         user.click("Sign out");
         user.sees("Sign in", "Secret key");
+    }
+
+    @Test
+    void theConsoleReconAndTheMetricsShowTheLagAndTheFailuresOfEachMirror() throws IOException {
+        long begun = System.currentTimeMillis() - Duration.ofHours(3).toMillis();
+        MirrorPass.Builder pass = MirrorPass.newBuilder()
+                .setBegunMillis(begun)
+                .setReportedMillis(begun + 10_000)
+                .setFindingCount(7)
+                .addFindings(MirrorFinding.newBuilder().setKey(ODD_NAME).setReason("It is archived"));
+        try (ReportedMirror _ = new ReportedMirror(ozone.cluster, "invoices");
+                ReportedMirror failing = new ReportedMirror(ozone.cluster, "scans")) {
+            failing.report(MirrorState.newBuilder()
+                    .setObstacle(PAGE)
+                    .addLostSettings("policy: it names users of the source")
+                    .setCopied(pass)
+                    .setAnswered(pass.clone().setKind(MirrorPass.Kind.VERIFY).setFindingCount(1)));
+            String[] shown = {
+                "old/invoices",
+                "first copy",
+                "–",
+                "None",
+                "old/scans",
+                "stopped",
+                "3 h",
+                PAGE,
+                "Not copied (7)",
+                ODD_NAME,
+                "policy: it names",
+                "verification (1)"
+            };
+
+            user.click("Mirrors");
+            user.sees(shown);
+            user.photograph("mirrors");
+            user.click("Recon");
+            user.sees("Overview", "The mirror of old/scans has stopped", "Its lag is 3 h", "7 objects");
+            user.click("The mirror of old/scans has stopped");
+            user.sees(shown);
+            user.photograph("recon-mirrors");
+            user.click("Console");
+            user.sees("Create bucket");
+            user.click("Cluster");
+            user.sees("The mirror of old/scans has stopped");
+
+            assertThat(new ReconClient(ozone.cluster.address("om.http"))
+                            .send("/prom")
+                            .body()
+                            .replace("{bucket=\"scans\",volume=\"s3v\"}", ""))
+                    .containsPattern("mirror_lag_seconds 1[01]\\d{3}\\.")
+                    .contains("mirror_lag_limit_seconds 320.0", "mirror_stopped 1.0", "mirror_findings 7.0")
+                    .contains("mirror_differences 1.0", "mirror_lost_settings 1.0");
+        }
     }
 
     private static void look(String name, String page, String... texts) throws IOException {

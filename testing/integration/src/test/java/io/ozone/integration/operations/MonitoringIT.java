@@ -56,6 +56,7 @@ final class MonitoringIT {
 
     private static GrpcServer collector;
     private static EmbeddedCluster cluster;
+    private static ReportedMirror mirror;
     private static String requestId;
 
     @BeforeAll
@@ -65,16 +66,19 @@ final class MonitoringIT {
                 .ephemeralPorts()
                 .datanodes(1)
                 .withRecon()
-                // Some metrics exist only with security, or with a target for notifications. No event is sent.
+                // Some metrics exist only with security, a mirror, or a target for notifications. No event is sent.
                 .set("ozone.security.enabled", "true")
+                .set("ozone.s3g.mirror.threads", "0")
                 .set("ozone.om.notification.webhook.names", "unused")
                 .set("ozone.om.notification.webhook.unused.endpoint", "http://" + collector.address())
+                .set("ozone.recon.refresh.interval", "1s")
                 .set("ozone.tracing.enabled", "true")
                 .set("ozone.tracing.endpoint", collector.address())
                 .set("ozone.tracing.sampler", "0")
                 .set("ozone.om.db.checkpoint.token", "sesame")
                 .start();
         cluster.awaitWritable(Duration.ofSeconds(60));
+        mirror = new ReportedMirror(cluster, "photos");
         try (OzoneClient client = cluster.client();
                 S3Client s3 = AuditIT.s3Client(cluster)) {
             client.setS3Secret("anna", AuditIT.SECRET, "anna");
@@ -92,6 +96,7 @@ final class MonitoringIT {
 
     @AfterAll
     static void stop() {
+        mirror.close();
         cluster.close();
         collector.close();
     }
@@ -134,6 +139,21 @@ final class MonitoringIT {
         assertThat(found("alert: (\\w+)", alerts))
                 .isEqualTo(found(
                         "\\| `(Ozone\\w+)` \\|", Files.readString(Repository.resolve("docs/operating/alerts.md"))));
+    }
+
+    @Test
+    void aMirrorHasNoLagBeforeItsFirstCopyAndItsPauseIsAProblem() {
+        String labels = "{bucket=\"photos\",volume=\"s3v\"} ";
+        assertThat(scrape())
+                .contains("ozone_om_mirror_lag_seconds" + labels + "NaN", "ozone_om_mirror_paused" + labels + "0.0");
+
+        mirror.pause();
+
+        assertThat(scrape()).contains("ozone_om_mirror_paused" + labels + "1.0");
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(scrape())
+                        .contains("ozone_recon_problems{kind=\"MIRROR\",severity=\"WARNING\"} 1.0"));
     }
 
     @Test

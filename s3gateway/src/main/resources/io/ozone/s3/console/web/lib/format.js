@@ -15,5 +15,10 @@ export function size(bytes) {
   return `${Number((bytes / 1024 ** power).toFixed(1))} ${UNITS[power]}`;
 }
 
+export function duration(seconds) {
+  const [unit, length] = [['d', 86400], ['h', 3600], ['min', 60]].find(([, least]) => seconds >= least) ?? ['s', 1];
+  return `${number(seconds / length)} ${unit}`;
+}
+
 /** Sorts by a name, with user2 before user10. */
 export const byName = (one, other) => one.name.localeCompare(other.name, 'en', { numeric: true });

@@ -1,18 +1,16 @@
 // The status of the cluster, and the traffic of the gateway that serves this page.
 
 import { fill, h } from '../lib/dom.js';
-import { count, number, size } from '../lib/format.js';
+import { count, duration, number, size } from '../lib/format.js';
 import { call, session } from '../lib/http.js';
 import { chart } from '../parts/chart.js';
-import { badge, bar, heading, note, tiles } from '../parts/controls.js';
+import { badge, bar, heading, note, sentence, tiles } from '../parts/controls.js';
 import { table } from '../parts/table.js';
 import { icon } from '../shared/icons.js';
 
 const SHOWN_PROBLEMS = 5;
 const TONES = { DATA_LOSS: 'bad', OUTAGE: 'bad', AT_RISK: 'risk', WARNING: 'warn' };
 
-/** In the texts of problems, commands stand in single quotes. */
-const sentence = text => text.split(/'(ozone [^']*)'/).map((part, i) => i % 2 ? h('code', part) : part);
 const notice = (tone, title, ...text) => h(`div.card.notice.${tone}`, h('h2', title), h('p.faint', text));
 const load = () => call('GET', '/', 'GetClusterState');
 
@@ -95,11 +93,6 @@ function report({ survivesFailures, limitedBy, space, repair, backups, nodes, re
 function backup(backups) {
   const ages = backups.map(one => one.ageSeconds).filter(age => age !== undefined);
   return ages.length ? ['Backup', duration(Math.min(...ages)), 'since its newest state'] : ['Backup', 'None', backups.length ? 'not complete yet' : ''];
-}
-
-function duration(seconds) {
-  const [unit, length] = [['d', 86400], ['h', 3600], ['min', 60]].find(([, least]) => seconds >= least) ?? ['s', 1];
-  return `${number(seconds / length)} ${unit}`;
 }
 
 function charts(seconds) {

@@ -14,6 +14,9 @@ export const faint = content => h('span.faint', content);
 export const row = (...content) => h('div.row', content);
 export const labelled = (picture, content) => h('span.labelled', icon(picture), h('span.name', content));
 
+/** In the texts of problems, commands stand in single quotes. */
+export const sentence = text => text.split(/'(ozone [^']*)'/).map((part, i) => i % 2 ? h('code', part) : part);
+
 export function toast(message, tone = 'good') {
   const shown = h(`div.toast.${tone}`, icon(PICTURES[tone]), h('span', message));
   // A modal dialog covers everything outside itself.
