@@ -31,10 +31,10 @@ public final class Access {
             return resource.byNativeRules();
         }
         // This comes before the bucket is looked up, so the answer does not depend on whether the bucket exists.
-        IdentityPolicy session = principal.sessionPolicy();
-        if (session != null
-                && Aliases.inTrashOf(question, resource::bucket).verdict(session::decide) != Verdict.ALLOWED) {
-            return Rule.SESSION_LIMIT;
+        for (IdentityPolicy limit : principal.limits()) {
+            if (Aliases.inTrashOf(question, resource::bucket).verdict(limit::decide) != Verdict.ALLOWED) {
+                return Rule.SESSION_LIMIT;
+            }
         }
         Action action = Action.of(question.action());
         Rule rule = byPolicies(principal, action, question, resource.bucket(), strict);

@@ -3,6 +3,7 @@ package io.ozone.access;
 import io.ozone.access.policy.BucketPolicy.Verdict;
 import io.ozone.access.policy.IdentityPolicy;
 import io.ozone.access.policy.Question;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +27,24 @@ public record Principal(Rights rights, @Nullable IdentityPolicy sessionPolicy, S
         this(rights, sessionPolicy, SignIn.ACCESS_KEY);
     }
 
-    public boolean isWithinSession(Question question) {
-        return sessionPolicy == null || sessionPolicy.allows(question);
+    /** The policies of the session and of the access key. Each must allow a request, and neither grants anything. */
+    public List<IdentityPolicy> limits() {
+        IdentityPolicy ofKey = rights.keyPolicy();
+        if (sessionPolicy == null) {
+            return ofKey == null ? List.of() : List.of(ofKey);
+        }
+        return ofKey == null ? List.of(sessionPolicy) : List.of(sessionPolicy, ofKey);
     }
 
-    /** Whether a Deny of the caller's own policies or of the session policy applies. */
+    /** Whether all {@link #limits} allow it. */
+    public boolean isWithinSession(Question question) {
+        return limits().stream().allMatch(limit -> limit.allows(question));
+    }
+
+    /** Whether a Deny of the caller's own policies or of its limits applies. */
     public boolean isDenied(Question question) {
         return rights.decide(question) == Verdict.DENIED
-                || (sessionPolicy != null && sessionPolicy.decide(question) == Verdict.DENIED);
+                || limits().stream().anyMatch(limit -> limit.decide(question) == Verdict.DENIED);
     }
 
     /** The access keys of IAM's users get nothing by ownership, so detaching a policy ends their access. */

@@ -29,7 +29,7 @@ public final class Reasons {
             case OBJECT_ACL -> "The object's S3 ACL, or owning the object, grants it";
             case INITIATOR -> "The user has begun the upload";
             case NATIVE_GRANT, NATIVE_CREATE -> "A native entry grants it";
-            case SESSION_LIMIT -> "The session policy does not allow it";
+            case SESSION_LIMIT -> ofLimit(rights);
             case NO_GRANT -> "No policy and no ACL allows it" + withoutEffect(rights, question, bucket);
         };
     }
@@ -38,10 +38,16 @@ public final class Reasons {
     public static String withoutBucket(Rule rule, Rights rights, Question question) {
         return switch (rule) {
             case DEFAULT_RIGHTS -> "The user has default rights";
-            case SESSION_LIMIT -> "The session policy does not allow it";
+            case SESSION_LIMIT -> ofLimit(rights);
             case NO_GRANT -> question.user() == null ? "It needs a signed request" : "No policy allows it";
             default -> ofIdentity(rule, rights, Stream.of(question));
         };
+    }
+
+    private static String ofLimit(Rights rights) {
+        return rights.keyPolicy() == null
+                ? "The session policy does not allow it"
+                : "The policy of the access key, or of its session, does not allow it";
     }
 
     /** What looks like a grant, and is none. */

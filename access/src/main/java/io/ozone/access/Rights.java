@@ -7,6 +7,7 @@ import io.ozone.access.policy.BucketPolicy.Verdict;
 import io.ozone.access.policy.IdentityPolicy;
 import io.ozone.access.policy.MalformedPolicy;
 import io.ozone.access.policy.Question;
+import io.ozone.wire.om.IamAccessKey;
 import io.ozone.wire.om.IamPolicyVersion;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.PrincipalRows;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,10 +35,10 @@ public final class Rights {
             .build();
 
     /** Of anonymous callers. */
-    public static final Rights NONE = new Rights(IdentityRow.getDefaultInstance(), false, false, List.of());
+    public static final Rights NONE = new Rights(IdentityRow.getDefaultInstance(), false, false, List.of(), null);
 
     /** Of a user whom IAM does not know. */
-    public static final Rights DEFAULT = new Rights(IdentityRow.getDefaultInstance(), true, false, List.of());
+    public static final Rights DEFAULT = new Rights(IdentityRow.getDefaultInstance(), true, false, List.of(), null);
 
     /** @param source such as "the inline policy read of the group team" */
     public record Grant(String source, IdentityPolicy policy) {}
@@ -45,13 +47,20 @@ public final class Rights {
     private final boolean defaultRights;
     private final boolean administrator;
     private final List<Grant> grants;
+    private final @Nullable IdentityPolicy keyPolicy;
     private final Map<String, String> tags = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    private Rights(IdentityRow principal, boolean defaultRights, boolean administrator, List<Grant> grants) {
+    private Rights(
+            IdentityRow principal,
+            boolean defaultRights,
+            boolean administrator,
+            List<Grant> grants,
+            @Nullable IdentityPolicy keyPolicy) {
         this.principal = principal;
         this.defaultRights = defaultRights;
         this.administrator = administrator;
         this.grants = grants;
+        this.keyPolicy = keyPolicy;
         principal.getTagsList().forEach(tag -> tags.put(tag.getKey(), tag.getValue()));
     }
 
@@ -77,7 +86,31 @@ public final class Rights {
                 .anyMatch(holder -> holder.getAttachedPoliciesList().contains(BuiltInPolicy.ADMINISTRATOR.arn()));
         // Before the cluster version with identities, no secret has rows.
         boolean defaultRights = rows.hasPrincipal() ? principal.getUser().getDefaultRights() : !rows.hasKey();
-        return new Rights(principal, defaultRights, administrator, List.copyOf(grants));
+        return new Rights(principal, defaultRights, administrator, List.copyOf(grants), null)
+                .through(rows.getKey().getKey());
+    }
+
+    /** The same rights for a caller who has signed with this key, or with a session that the key has obtained. */
+    public Rights through(IamAccessKey key) {
+        return key.getPolicy().isEmpty()
+                ? this
+                : narrowedBy(
+                        grant("the policy of an access key", key.getPolicy()).policy());
+    }
+
+    /** What is left where no identity policy applies. The key's policy still limits it. */
+    public Rights withoutPolicies() {
+        return keyPolicy == null ? DEFAULT : DEFAULT.narrowedBy(keyPolicy);
+    }
+
+    /** The powers of an administrator have no actions that the policy could limit, so such a key has none of them. */
+    private Rights narrowedBy(IdentityPolicy policy) {
+        return new Rights(principal, defaultRights, false, grants, policy);
+    }
+
+    /** Null = the caller's key has no policy. {@link #decide} ignores it, and {@link Principal} applies it. */
+    public @Nullable IdentityPolicy keyPolicy() {
+        return keyPolicy;
     }
 
     private static String document(PrincipalRows rows, String arn) {

@@ -4,7 +4,7 @@ package io.ozone.access;
 public enum Rule {
     /** The settings name the administrators of OM. No access key is one. */
     ADMINISTRATOR(true),
-    /** Temporary credentials allow only what their session policy allows. */
+    /** Credentials allow only what their session policy and the policy of their access key allow. */
     SESSION_LIMIT(false),
     /** A Deny in a policy of the user, of one of its groups, or of the role; also one for a link's bucket. */
     IDENTITY_DENY(false),

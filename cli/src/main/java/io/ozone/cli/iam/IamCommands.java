@@ -20,6 +20,7 @@ public final class IamCommands {
                 .add(word("provider", "Manage OpenID Connect providers", ProviderCommands::group))
                 .add(word("limit", "Limit the request rate and throughput of a user or bucket", LimitCommands::group))
                 .add(word("explain", "Show whether a user may do something, and why", Explain::new))
+                .add(word("import", "Import the users, policies and key pairs of MinIO or AWS", Import::new))
                 .add(word("unify", "Make all rules of a bucket apply to all callers", Unify::new))
                 .example("ozone iam group create readers")
                 .example("ozone iam grant read photos --group readers")

@@ -33,6 +33,7 @@ final class KeyCommands {
                 .add(word("create", "Create another key for a user", Create::new))
                 .add(word("list ls", "List the keys of all users, or of one", ListAll::new))
                 .add(word("rotate", "Create a new key, and let the old one expire", Rotate::new))
+                .add(word("policy", "Show or set the policy that limits one key", KeyPolicy::new))
                 .add(word("disable", "Make a key inactive", Disable::new))
                 .add(word("enable", "Make a key active again", Enable::new))
                 .add(word("delete", "Delete a key", Delete::new))
@@ -58,7 +59,7 @@ final class KeyCommands {
     }
 
     /** Searches all keys. The lookup by access id returns the secret, so a secure OM answers it only for gateways. */
-    private static String userOf(OzoneClient client, String accessId) {
+    static String userOf(OzoneClient client, String accessId) {
         StoredRows keys = new StoredRows(client, IdentityNames.KEYS);
         for (Optional<IdentityRow> key = keys.next(); key.isPresent(); key = keys.next()) {
             if (key.get().getName().equals(accessId)) {
@@ -148,7 +149,7 @@ final class KeyCommands {
     @Command(
             description = {
                 "Create a new key for the same user, and let the old key expire after a grace time. An"
-                        + " earlier expiry of the old key remains.",
+                        + " earlier expiry of the old key remains. The new key gets the old key's policy.",
                 "",
                 "An expired key counts towards the user's 10 keys until you delete it."
             },
@@ -170,10 +171,13 @@ final class KeyCommands {
         void run(Iam iam, String user) {
             long graceMillis = NewKey.duration("--grace", grace).toMillis();
             Rotated rotated = iam.run(rows -> {
-                long before = AccessKeys.get(rows, user, accessId).getKey().getExpiresMillis();
+                IamAccessKey former = AccessKeys.get(rows, user, accessId).getKey();
+                long before = former.getExpiresMillis();
                 long end = Math.min(before == 0 ? Long.MAX_VALUE : before, rows.nowMillis() + graceMillis);
                 AccessKeys.update(rows, user, accessId, old -> old.setExpiresMillis(end));
-                return new Rotated(key.create(rows, user), end);
+                AccessKeys.Created created = key.create(rows, user);
+                AccessKeys.setPolicy(rows, user, created.key().getName(), former.getPolicy());
+                return new Rotated(created, end);
             });
             printKey(rotated.created(), key.exports());
             note("The old key %s expires at %s.", accessId, Instant.ofEpochSecond(rotated.oldExpiresMillis() / 1000));

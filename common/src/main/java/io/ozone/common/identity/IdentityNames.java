@@ -75,6 +75,11 @@ public final class IdentityNames {
         return "applied/" + hash;
     }
 
+    /** Records that {@code ozone iam import} has stored a key. It outlives the key. */
+    public static String importedKey(String accessId) {
+        return "imported-key/" + accessId;
+    }
+
     /** The console sessions that a user, or a web identity, has ended. */
     public static String signedOut(String owner) {
         return "signed-out/" + owner;

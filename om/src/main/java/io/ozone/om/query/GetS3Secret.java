@@ -38,6 +38,7 @@ final class GetS3Secret {
         IamAccessKey key = rows.getKey().getKey();
         return key.getInactive()
                 || key.getExpiresMillis() != 0
+                || !key.getPolicy().isEmpty()
                 || (rows.hasPrincipal() && !IdentityNames.isUntouched(rows.getPrincipal()));
     }
 }

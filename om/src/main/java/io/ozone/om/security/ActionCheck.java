@@ -56,9 +56,11 @@ final class ActionCheck {
         this.facts = facts;
         this.wholeCall = wholeCall;
         // Identity policies are about the names in S3, so not even a star reaches a bucket without one.
-        this.principal = s3Names.isEmpty() ? new Principal(Rights.DEFAULT, own.sessionPolicy(), own.signIn()) : own;
+        this.principal = s3Names.isEmpty()
+                ? new Principal(own.rights().withoutPolicies(), own.sessionPolicy(), own.signIn())
+                : own;
         this.sender = actor.sender(own.rights());
-        boolean oneWillDo = facts.rules().unified() && own.sessionPolicy() == null;
+        boolean oneWillDo = facts.rules().unified() && own.limits().isEmpty();
         this.names = s3Names.isEmpty() ? List.of(bucket.getName()) : oneWillDo ? s3Names.subList(0, 1) : s3Names;
     }
 
@@ -97,8 +99,7 @@ final class ActionCheck {
     Stream<NamePattern> patterns() {
         Need any = Need.onBucket(Action.LIST_BUCKET);
         Stream<IdentityPolicy> own = Stream.concat(
-                principal.rights().grants().stream().map(Rights.Grant::policy),
-                Stream.ofNullable(principal.sessionPolicy()));
+                principal.rights().grants().stream().map(Rights.Grant::policy), principal.limits().stream());
         Stream<NamePattern> ofCaller = own.flatMap(policy ->
                 facts.s3Names().stream().flatMap(name -> policy.patterns(request(any, name, factsOf(any), null))));
         Stream<NamePattern> ofBucket = Stream.ofNullable(facts.rules().policy())

@@ -36,9 +36,10 @@ public final class IamGrants {
             throw ended("its session has expired");
         }
         boolean hasRole = !grant.getRole().isEmpty();
+        IamAccessKey key = IamAccessKey.getDefaultInstance();
         if (!grant.getAccessId().isEmpty() || !hasRole) {
-            String owner = requireKey(rows, grant, nowMillis);
-            if (!hasRole && !owner.equals(user)) {
+            key = requireKey(rows, grant, nowMillis);
+            if (!hasRole && !key.getUser().equals(user)) {
                 throw ended("the access key " + grant.getAccessId() + " has another user now");
             }
         }
@@ -49,11 +50,10 @@ public final class IamGrants {
             throw ended(user + " was deleted");
         }
         String policy = grant.getSessionPolicy();
-        return new Principal(Rights.of(principal), policy.isEmpty() ? null : Rights.sessionPolicy(policy));
+        return new Principal(Rights.of(principal).through(key), policy.isEmpty() ? null : Rights.sessionPolicy(policy));
     }
 
-    /** Returns the key's user. */
-    private static String requireKey(Reader rows, IamGrant grant, long nowMillis) {
+    private static IamAccessKey requireKey(Reader rows, IamGrant grant, long nowMillis) {
         String id = grant.getAccessId();
         S3Secret secret = rows.get(OmTables.S3_SECRETS, id)
                 .filter(stored -> grant.getSecretDigest().equals(digest(stored.getSealed()))
@@ -67,7 +67,7 @@ public final class IamGrants {
         if (key.getInactive() || (key.getExpiresMillis() != 0 && nowMillis >= key.getExpiresMillis())) {
             throw ended("the access key " + id + (key.getInactive() ? " is inactive" : " has expired"));
         }
-        return secret.getUser();
+        return key;
     }
 
     private static Refusal ended(String reason) {

@@ -88,6 +88,13 @@ class IdentitiesTest {
     }
 
     @Test
+    void aKeyWithAPolicyIsNotGivenToAnotherUser() {
+        om.must(secret("bob", ""));
+        changeKey(key -> key.setPolicy("{}"));
+        assertThat(om.refused(secret("bob", "carol"))).isEqualTo(ErrorCode.INVALID_ARGUMENT);
+    }
+
+    @Test
     void aNewSecretDoesNotActivateItsKey() {
         om.must(secret("bob", ""));
         changeKey(key -> key.setInactive(true));
@@ -227,7 +234,10 @@ class IdentitiesTest {
         assertThat(askAsGateway(true).getPrincipal().getKey().getKey().getExpiresMillis())
                 .isEqualTo(5);
 
-        changeKey(IamAccessKey.Builder::clearExpiresMillis);
+        changeKey(key -> key.clearExpiresMillis().setPolicy("{}"));
+        assertThatThrownBy(() -> askAsGateway(false)).hasMessageContaining("upgrade");
+
+        changeKey(IamAccessKey.Builder::clearPolicy);
         om.must(change(put(BOB, row(BOB).toBuilder().addAttachedPolicies("any"))));
         assertThatThrownBy(() -> askAsGateway(false)).hasMessageContaining("upgrade");
     }

@@ -14,6 +14,7 @@ import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rows;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.wire.om.IamAccessKey;
 import io.ozone.wire.om.IamProvider;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.security.IamGrant;
@@ -375,12 +376,13 @@ public final class Authenticator {
         if (assumed == null) {
             return parent(session);
         }
-        if (!session.parentId().isEmpty()) {
-            parent(session);
-        }
+        IamAccessKey key = session.parentId().isEmpty()
+                ? IamAccessKey.getDefaultInstance()
+                : parent(session).key().getKey();
         return credentials
                 .role(assumed.name())
                 .filter(role -> role.rights().principal().getId().equals(assumed.id()))
+                .map(role -> role.through(key))
                 .orElseThrow(() -> S3Error.INVALID_TOKEN.failure("The session has ended: its role was deleted"));
     }
 

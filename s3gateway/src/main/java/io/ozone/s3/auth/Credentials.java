@@ -40,6 +40,11 @@ final class Credentials {
     record Credential(
             String user, S3Secret secret, IdentityRow key, Rights rights, ObjectStore store, long loadedNanos) {
 
+        /** For the session of a role that this key has assumed. */
+        Credential through(IamAccessKey parent) {
+            return new Credential(user, secret, key, rights.through(parent), store, loadedNanos);
+        }
+
         /** For a caller who knows only the former secret. What it signs or requests must end with that secret. */
         Credential asFormer() {
             return new Credential(

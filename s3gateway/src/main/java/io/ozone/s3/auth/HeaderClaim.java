@@ -1,9 +1,12 @@
 package io.ozone.s3.auth;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Utf8;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.http.ActionRequest;
 import io.ozone.s3.http.Api;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +61,17 @@ final class HeaderClaim {
             throw malformed(
                     "the Credential's date '" + scope.date() + "' is not that of the timestamp '" + timestamp + "'");
         }
-        return new Claim(pieces[0], scope, split(signedHeaders), signature, timestamp, millis, payloadHash, false, 0);
+        return new Claim(
+                accessId(pieces[0]), scope, split(signedHeaders), signature, timestamp, millis, payloadHash, false, 0);
+    }
+
+    /** Jetty reads a header as ISO 8859-1, and most clients send an id that is not ASCII in UTF-8. */
+    private static String accessId(String sent) {
+        if (CharMatcher.ascii().matchesAllOf(sent)) {
+            return sent;
+        }
+        byte[] bytes = sent.getBytes(StandardCharsets.ISO_8859_1);
+        return Utf8.isWellFormed(bytes) ? new String(bytes, StandardCharsets.UTF_8) : sent;
     }
 
     /** Access id, date, region, service; null when the text is not of that form. The id itself may hold slashes. */

@@ -141,7 +141,7 @@ public final class Identity {
         return new Principal(rights(), session == null ? null : session.policy());
     }
 
-    /** Whether the session policy allows it. The user's own permissions are checked elsewhere. */
+    /** Whether the session's and the key's policy allow it. The user's own permissions are checked elsewhere. */
     public boolean isWithinSession(Question question) {
         return asPrincipal().isWithinSession(question);
     }

@@ -5,6 +5,7 @@ import io.ozone.s3.error.S3Error;
 import io.ozone.s3.keys.Sealed;
 import io.ozone.wire.om.IamAccessKey;
 import io.ozone.wire.om.IdentityRow;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,6 +19,8 @@ public final class AccessKeys {
     private static final int SHORTEST_SECRET = 8;
     private static final int LONGEST_SECRET = 256;
     private static final Pattern ACCESS_ID = Pattern.compile("[\\w+.@-]{3,128}");
+    private static final int LONGEST_FOREIGN_SECRET = 4096;
+    private static final Pattern FOREIGN_ID = Pattern.compile("[^,=\\p{Cc}]{1,1024}");
 
     /** A new key. Nothing shows its secret again. */
     public record Created(IdentityRow key, String secret) {
@@ -42,6 +45,33 @@ public final class AccessKeys {
     /** A key whose id and secret the caller has chosen. OM refuses an id that is taken. */
     public static Created create(Rows rows, String user, long expiresMillis, String accessId, String secret) {
         check(accessId, secret);
+        return add(rows, user, expiresMillis, accessId, secret);
+    }
+
+    /** A key pair that another store has issued. MinIO allows longer secrets, and nearly any character in an id. */
+    public static Created adopt(Rows rows, String user, long expiresMillis, String accessId, String secret) {
+        if (!FOREIGN_ID.matcher(accessId).matches() || accessId.startsWith(IdentityNames.MARK)) {
+            throw S3Error.VALIDATION_ERROR.failure(
+                    "The access id must have 1 to 1,024 characters, without commas, equals signs and control characters");
+        }
+        int bytes = secret.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes < SHORTEST_SECRET || bytes > LONGEST_FOREIGN_SECRET) {
+            throw S3Error.VALIDATION_ERROR.failure(
+                    "The secret must have %d to %d bytes", SHORTEST_SECRET, LONGEST_FOREIGN_SECRET);
+        }
+        return add(rows, user, expiresMillis, accessId, secret);
+    }
+
+    /** Limits a key to what the document also allows. @param document empty = no limit */
+    public static void setPolicy(Rows rows, String user, String accessId, String document) {
+        if (!document.isEmpty()) {
+            rows.requireProvisioning("A policy for one access key");
+            Policies.check(document);
+        }
+        update(rows, user, accessId, key -> key.setPolicy(document));
+    }
+
+    private static Created add(Rows rows, String user, long expiresMillis, String accessId, String secret) {
         if (!accessId.equals(user) && rows.find(Kind.USER, accessId).isPresent()) {
             throw S3Error.ENTITY_ALREADY_EXISTS.failure("The access id %s is the name of another user", accessId);
         }

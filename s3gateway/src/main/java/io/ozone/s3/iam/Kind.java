@@ -67,10 +67,14 @@ public enum Kind {
         return arn.substring(arn("").length());
     }
 
+    public boolean isName(String name) {
+        return name.length() <= longestName
+                && (this == PROVIDER || NAME.matcher(name).matches());
+    }
+
     /** @throws io.ozone.s3.error.S3Exception ValidationError */
     public void checkName(String name) {
-        if (name.length() > longestName
-                || (this != PROVIDER && !NAME.matcher(name).matches())) {
+        if (!isName(name)) {
             throw S3Error.VALIDATION_ERROR.failure(
                     "The name '%s' must have 1 to %d characters: letters, digits and +=,.@_-", name, longestName);
         }

@@ -27,6 +27,15 @@ class ClaimTest {
         }
     }
 
+    /** Jetty makes one character of each byte. */
+    @ParameterizedTest
+    @ValueSource(strings = {"j\u00C3\u00BCrgen", "j\u00FCrgen"})
+    void anAccessIdMayBeInUtf8OrLatin1(String sent) {
+        assertThat(HeaderClaim.read(headers(GOOD.replace("=id/", "=" + sent + "/")))
+                        .accessId())
+                .isEqualTo("jürgen");
+    }
+
     @Test
     void anAccessIdMayHoldSlashes() {
         assertThat(HeaderClaim.read(headers(GOOD.replace("=id/", "=realm/user/")))

@@ -49,6 +49,7 @@ public final class SecretUsers {
                 .filter(key -> !key.getId().isEmpty()
                         || key.getKey().getInactive()
                         || key.getKey().getExpiresMillis() != 0
+                        || !key.getKey().getPolicy().isEmpty()
                         || (command.getUser().isEmpty()
                                 && !isUntouched(tx, key.getKey().getUser())));
         String user = restricted.map(key -> key.getKey().getUser()).orElse(wanted);

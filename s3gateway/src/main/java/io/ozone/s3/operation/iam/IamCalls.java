@@ -52,6 +52,11 @@ public final class IamCalls {
         return new Iam(caller.store().identities(), clock).run(rows -> {
             if (changes) {
                 authenticator.requireCurrent(caller, rows);
+                // Another key, a secret or a user of its own making would be free of the key's policy.
+                if (caller.rights().keyPolicy() != null) {
+                    throw S3Error.ACCESS_DENIED.failure(
+                            "Access Denied: an access key with a policy of its own can't change identities; use another key");
+                }
             }
             return work.apply(new IamCalls(exchange, caller, rows));
         });

@@ -226,7 +226,7 @@ final class KeyCalls {
                 "accountStatus",
                 key.getKey().getInactive() ? "off" : ON,
                 "impliedPolicy",
-                true,
+                key.getKey().getPolicy().isEmpty(),
                 NAME,
                 Tags.map(key.getTagsList()).getOrDefault(NAME, ""),
                 "description",

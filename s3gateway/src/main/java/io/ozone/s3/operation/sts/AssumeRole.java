@@ -103,7 +103,8 @@ public final class AssumeRole implements Operation {
             }
             return Optional.empty();
         }
-        IdentityRow role = found.filter(row -> Roles.trustOf(row).admitsUser(question, own))
+        IdentityRow role = found.filter(row ->
+                        caller.isWithinSession(question) && Roles.trustOf(row).admitsUser(question, own))
                 .orElseThrow(() -> S3Error.ACCESS_DENIED.failure(
                         "Access Denied: %s is not allowed sts:AssumeRole on %s", caller.user(), arn));
         if (!tags.isEmpty()) {

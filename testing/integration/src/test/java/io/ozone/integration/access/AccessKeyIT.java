@@ -111,6 +111,28 @@ final class AccessKeyIT {
     }
 
     @Test
+    void thePolicyOfAKeyLimitsItsCallsItsTokensAndItsSuccessor() throws IOException {
+        AwsBasicCredentials key = writer("limited");
+        Path policy = Files.writeString(
+                directory.resolve("limit.json"),
+                SecureEndpoints.policy(
+                        List.of("{'Effect':'Allow','Action':'s3:*','Resource':'arn:aws:s3:::limited/in/a*'}")));
+        Invocation.output(cluster.clientSettings(), "iam key policy " + key.accessKeyId() + " " + policy);
+
+        try (OzoneClient client = endpoints.connect(key);
+                OzoneClient task = OzoneClient.connect(Settings.defaults(), client.createToken("", ""))) {
+            for (OzoneClient caller : List.of(client, task)) {
+                put(caller, "limited", "in/a");
+                assertDenied("s3:PutObject", () -> put(caller, "limited", "in/b"));
+            }
+        }
+        String successor = Invocation.output(cluster.clientSettings(), "iam key rotate -e " + key.accessKeyId())
+                .split("'", 3)[1];
+        assertThat(Invocation.output(cluster.clientSettings(), "iam key policy " + successor))
+                .contains("limited/in/a*");
+    }
+
+    @Test
     void theVariablesOfAwsChangeNoIdentityWithoutAnEndpoint() {
         AwsBasicCredentials key = writer("variables");
         Map<String, String> variables = new HashMap<>(
