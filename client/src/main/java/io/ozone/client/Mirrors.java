@@ -3,9 +3,10 @@ package io.ozone.client;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.version.ClusterVersion;
-import io.ozone.wire.Replication;
 import io.ozone.wire.om.ChangeMirrorCommand;
+import io.ozone.wire.om.CreateBucketCommand;
 import io.ozone.wire.om.CreateMirrorCommand;
+import io.ozone.wire.om.GetS3SecretQuery;
 import io.ozone.wire.om.ListMirrorsQuery;
 import io.ozone.wire.om.ListRemotesQuery;
 import io.ozone.wire.om.Mirror;
@@ -13,6 +14,7 @@ import io.ozone.wire.om.MirrorList;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
+import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.ReportMirrorCommand;
 import io.ozone.wire.om.SetRemoteCommand;
@@ -20,9 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/** Remotes, and the buckets of one volume that follow buckets of these. For administrators and gateways. */
+/**
+ * Remotes, and the buckets that follow buckets of these. For administrators and gateways. A mirror's name is that of a
+ * bucket in the volume of S3, or {@code volume/bucket}.
+ */
 @NullMarked
 public final class Mirrors {
     private final OmCalls om;
@@ -63,61 +67,86 @@ public final class Mirrors {
     }
 
     /**
-     * Creates a bucket that follows a bucket of a remote.
+     * Creates a mirror.
      *
-     * @param owner empty = the caller
-     * @param replication null = the server's default
-     * @param bytesPerSecond 0 = not limited
+     * @param command with the remote and the source's bucket, and perhaps the new bucket's owner and replication
+     * @return for a reverse mirror, the snapshot that keeps the bucket's present keys; else empty
      */
-    public void create(
-            String remote,
-            String sourceBucket,
-            String bucket,
-            String owner,
-            @Nullable Replication replication,
-            long bytesPerSecond) {
-        CreateMirrorCommand.Builder command = CreateMirrorCommand.newBuilder()
-                .setRemote(remote)
-                .setSourceBucket(sourceBucket)
-                .setBytesPerSecond(bytesPerSecond);
-        command.getCreateBuilder().setVolume(volume).setBucket(bucket).setOwner(owner);
-        if (replication != null) {
-            command.getCreateBuilder().setReplication(Schemes.canonical(replication));
+    public String create(String name, CreateMirrorCommand.Builder command) {
+        CreateBucketCommand.Builder bucket =
+                command.getCreateBuilder().setVolume(volumeOf(name)).setBucket(bucketOf(name));
+        if (bucket.hasReplication()) {
+            bucket.setReplication(Schemes.canonical(bucket.getReplication()));
         }
-        submit(OmCommand.newBuilder().setCreateMirror(command));
+        return submit(OmCommand.newBuilder().setCreateMirror(command))
+                .getSnapshot()
+                .getName();
     }
 
-    public void change(String bucket, ChangeMirrorCommand.Builder change) {
-        submit(OmCommand.newBuilder().setChangeMirror(change.setVolume(volume).setBucket(bucket)));
+    /** Returns the snapshot that keeps the round which a forced promotion has undone; empty = there is none. */
+    public String change(String name, ChangeMirrorCommand.Builder change) {
+        return submit(OmCommand.newBuilder()
+                        .setChangeMirror(change.setVolume(volumeOf(name)).setBucket(bucketOf(name))))
+                .getSnapshot()
+                .getName();
     }
 
     /** For the gateway that copies. Fails with SESSION_NOT_FOUND when it has lost the lease, or does not get it. */
-    public void report(String bucket, ReportMirrorCommand.Builder report) {
-        submit(OmCommand.newBuilder().setReportMirror(report.setVolume(volume).setBucket(bucket)));
+    public void report(String name, ReportMirrorCommand.Builder report) {
+        submit(OmCommand.newBuilder()
+                .setReportMirror(report.setVolume(volumeOf(name)).setBucket(bucketOf(name))));
     }
 
     /** Empty = the bucket is no mirror, or no longer. */
-    public Optional<Mirror> find(String bucket) {
-        return page(ListMirrorsQuery.newBuilder().setName(bucket)).getMirrorsList().stream()
-                .filter(mirror -> mirror.getBucket().equals(bucket))
+    public Optional<Mirror> find(String name) {
+        return page(ListMirrorsQuery.newBuilder().setVolume(volumeOf(name)).setName(bucketOf(name)))
+                .getMirrorsList()
+                .stream()
+                .filter(mirror -> mirror.getBucket().equals(bucketOf(name)))
                 .findFirst();
     }
 
-    /** In the order of their names. */
+    /** Those of all volumes, in the order of their rows. */
     public List<Mirror> list() {
         List<Mirror> all = new ArrayList<>();
         MirrorList page;
         do {
+            Mirror last = all.isEmpty() ? null : all.get(all.size() - 1);
             page = page(ListMirrorsQuery.newBuilder()
-                    .setStartAfter(all.isEmpty() ? "" : all.get(all.size() - 1).getBucket()));
+                    .setStartAfter(last == null ? "" : last.getVolume() + "/" + last.getBucket()));
             all.addAll(page.getMirrorsList());
         } while (page.getTruncated());
         return all;
     }
 
+    /** For gateways, which copy secrets between sites: with the former secret and its end. */
+    public io.ozone.wire.om.S3Secret secretOf(String accessId) {
+        return query(OmQuery.newBuilder()
+                        .setGetS3Secret(GetS3SecretQuery.newBuilder()
+                                .setAccessId(accessId)
+                                .setWithPrincipal(true)))
+                .getS3Secret();
+    }
+
+    public String nameOf(Mirror mirror) {
+        return nameOf(mirror.getVolume(), mirror.getBucket());
+    }
+
+    public String nameOf(String inVolume, String bucket) {
+        return inVolume.equals(volume) ? bucket : inVolume + "/" + bucket;
+    }
+
+    public String volumeOf(String name) {
+        int slash = name.indexOf('/');
+        return slash < 0 ? volume : name.substring(0, slash);
+    }
+
+    public static String bucketOf(String name) {
+        return name.substring(name.indexOf('/') + 1);
+    }
+
     private MirrorList page(ListMirrorsQuery.Builder query) {
-        return query(OmQuery.newBuilder().setListMirrors(query.setVolume(volume)))
-                .getMirrors();
+        return query(OmQuery.newBuilder().setListMirrors(query)).getMirrors();
     }
 
     private OmAnswer query(OmQuery.Builder query) {
@@ -125,8 +154,8 @@ public final class Mirrors {
         return om.query(query);
     }
 
-    private void submit(OmCommand.Builder command) {
+    private OmReply submit(OmCommand.Builder command) {
         om.requireVersion("A mirror", ClusterVersion.MIRRORS);
-        om.submit(command);
+        return om.submit(command);
     }
 }

@@ -152,8 +152,9 @@ final class OmCalls {
     /** The active cluster version. OM is asked until it is the latest, because a version is never lowered. */
     int clusterVersion() {
         if (client.version.get() < ClusterVersion.LATEST) {
-            OmAnswer answer =
-                    boundTo(0).queryLeader(OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance()));
+            OmAnswer answer = boundTo(0)
+                    .mirroring(MirrorWrite.getDefaultInstance())
+                    .queryLeader(OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance()));
             client.version.accumulateAndGet(answer.getServices().getClusterVersion(), Math::max);
         }
         return client.version.get();
@@ -200,6 +201,9 @@ final class OmCalls {
     }
 
     private OmAnswer query(Optional<LeaderCalls> followers, OmQuery.Builder query) {
+        if (mirror.getSnapshot() != 0) {
+            query.setMirror(mirror);
+        }
         OmQuery request = query.setCaller(Caller.newBuilder()
                         .setUser(user)
                         .setClientId(client.id())

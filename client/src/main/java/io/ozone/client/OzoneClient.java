@@ -279,7 +279,12 @@ public final class OzoneClient implements AutoCloseable {
         return new OzoneClient(om.mirroring(write), shared, channels, omAddresses, login, false);
     }
 
-    /** Remotes, and the mirrors in this volume. Makes no call to OM. */
+    /** For gateways: a bucket as a second site copies it. Makes no call to OM. */
+    public PortableBucket portable(String volume, String bucket) {
+        return new PortableBucket(om, volume, bucket);
+    }
+
+    /** Remotes and mirrors. Names without a volume are those of this volume. Makes no call to OM. */
     public Mirrors mirrors(String volume) {
         return new Mirrors(om, volume);
     }

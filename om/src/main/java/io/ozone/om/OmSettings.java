@@ -144,6 +144,12 @@ public final class OmSettings {
             1_000_000,
             "OM has at most this many write commands in progress. Further commands are refused with BUSY.");
 
+    public static final Setting<Long> MIRROR_HELD_LIMIT = Setting.size(
+            "ozone.om.mirror.held.limit",
+            "1TB",
+            "A bucket keeps up to this many deleted bytes, with their copies, for a second site that is behind. Beyond"
+                    + " that it frees them, and the site compares all keys again.");
+
     public static final Setting<Long> STORE_CACHE = Setting.size(
             "ozone.om.db.cache.size",
             "0",
@@ -522,6 +528,7 @@ public final class OmSettings {
             RATIS_KEPT_ENTRIES,
             CHECKPOINT_TOKEN,
             RATIS_PENDING_WRITES,
+            MIRROR_HELD_LIMIT,
             STORE_CACHE,
             STORE_OPEN_FILES,
             UNFLUSHED_ROWS,

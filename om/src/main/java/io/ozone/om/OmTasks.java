@@ -6,6 +6,7 @@ import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
 import io.ozone.om.background.BlockLeaseCleanup;
 import io.ozone.om.background.DirectoryDeletion;
+import io.ozone.om.background.FollowerExpiry;
 import io.ozone.om.background.GroupTime;
 import io.ozone.om.background.HoldExpiry;
 import io.ozone.om.background.KeyDeletion;
@@ -61,6 +62,7 @@ final class OmTasks {
     static final String DIRECTORY_DELETION = "directory-deletion";
     static final String SNAPSHOT_DELETION = "snapshot-deletion";
     static final String SNAPSHOT_RESTORE = "snapshot-restore";
+    static final String FOLLOWER_EXPIRY = "follower-expiry";
     static final String SNAPSHOT_SCHEDULE = "snapshot-schedule";
     static final String REWRITE_PASSES = "rewrite-passes";
     static final String SPARSE_SWEEP = "sparse-sweep";
@@ -142,6 +144,10 @@ final class OmTasks {
                 SNAPSHOT_SCHEDULE_INTERVAL,
                 new ScheduledSnapshots(
                         proposals, command -> recovery.withSyncedEnds(command, listThreads), clock::millis));
+        tasks.add(
+                FOLLOWER_EXPIRY,
+                SNAPSHOT_SCHEDULE_INTERVAL,
+                new FollowerExpiry(proposals, clock::millis, settings.get(OmSettings.MIRROR_HELD_LIMIT)));
         add(
                 new TaskRuns(proposals, time, OPEN_KEY_CLEANUP, settings.get(OmSettings.OPEN_KEY_CLEANUP_INTERVAL)),
                 runs -> new OpenKeyCleanup(

@@ -26,6 +26,9 @@ import io.ozone.s3.keys.KeyRing;
 import io.ozone.s3.limit.Allowances;
 import io.ozone.s3.mirror.Copier;
 import io.ozone.s3.mirror.RemoteAddresses;
+import io.ozone.s3.mirror.site.DataKeys;
+import io.ozone.s3.mirror.site.ServeSite;
+import io.ozone.s3.mirror.site.SiteService;
 import io.ozone.s3.oidc.ClientRegistration;
 import io.ozone.s3.oidc.WebIdentities;
 import io.ozone.s3.operation.Operation;
@@ -136,7 +139,12 @@ public final class S3Gateway implements AutoCloseable {
             int threads = settings.get(S3Settings.MIRROR_THREADS);
             if (threads > 0) {
                 gateway.copier = Copier.start(
-                        new Copier.Means(store, gateway.encryption, remotes, threads, Clock.SYSTEM),
+                        new Copier.Means(
+                                store.mirrors(),
+                                new MirrorJobs(store, gateway.encryption, Clock.SYSTEM),
+                                remotes,
+                                threads,
+                                Clock.SYSTEM),
                         settings.get(S3Settings.MIRROR_INTERVAL));
             }
             if (!SecuritySettings.checksRights(settings, S3Settings.ACL_ENABLED)) {
@@ -233,6 +241,11 @@ public final class S3Gateway implements AutoCloseable {
                         clock),
                 store,
                 metrics));
+        if (store instanceof OzoneObjectStore cluster) {
+            operations.add(new ServeSite(
+                    new SiteService(cluster.client(), settings.get(S3Settings.VOLUME_NAME), DataKeys.of(encryption)),
+                    clock));
+        }
         Traffic traffic = new Traffic(clock);
         List<String> urls = new CopyOnWriteArrayList<>();
         operations.addAll(orClose(

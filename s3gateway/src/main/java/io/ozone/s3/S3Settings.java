@@ -171,7 +171,8 @@ public final class S3Settings {
             16,
             0,
             1024,
-            "The gateway copies this many keys of a mirror at once, for at most two mirrors. With 0, it copies none.");
+            "The gateway copies this many keys of a mirror at once, for two passes and four rounds at a time. With 0, it"
+                    + " copies none.");
     public static final Setting<Duration> MIRROR_INTERVAL = Setting.duration(
             "ozone.s3g.mirror.interval",
             "30s",

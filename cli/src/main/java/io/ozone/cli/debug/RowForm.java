@@ -22,6 +22,7 @@ import io.ozone.wire.om.DeletedDirectory;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.FileClaim;
+import io.ozone.wire.om.Follower;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.LinkRecord;
@@ -127,6 +128,7 @@ final class RowForm {
             Map.entry("rewriteBacklogTable", RewriteBacklog.getDefaultInstance()),
             Map.entry("rewritePassTable", RewritePass.getDefaultInstance()),
             Map.entry(REMOTES, Remote.getDefaultInstance()),
+            Map.entry("followerTable", Follower.getDefaultInstance()),
             Map.entry("mirrorTable", Mirror.getDefaultInstance()),
             Map.entry("fences", AppliedIndex.getDefaultInstance()),
             Map.entry("segment_runs", SegmentRunRow.getDefaultInstance()),

@@ -9,10 +9,14 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.s3.S3Settings;
 import io.ozone.wire.om.Mirror;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** A command on the mirrors in the volume of S3. */
+/** A command on mirrors. */
 abstract class MirrorAction extends Action {
     static final String EXAMPLES = "%nExamples:%n";
 
@@ -30,6 +34,20 @@ abstract class MirrorAction extends Action {
 
     final OzoneClient connect() {
         return Connection.open(settings(), "", reason -> note("Waiting: %s", reason));
+    }
+
+    /** What a command says about one mirror, as text and as JSON. */
+    record Outcome(String text, Map<String, @Nullable Object> fields) {}
+
+    /** @param asList whether JSON has a list, as it does for all mirrors of a remote */
+    final void show(boolean asList, List<Outcome> outcomes) {
+        output().lines(
+                        outcomes.stream().map(Outcome::text).collect(Collectors.joining("\n")),
+                        asList || outcomes.size() != 1
+                                ? Map.of(
+                                        "mirrors",
+                                        outcomes.stream().map(Outcome::fields).toList())
+                                : outcomes.getFirst().fields());
     }
 
     static Mirror require(Mirrors mirrors, String bucket) {
@@ -61,7 +79,7 @@ abstract class MirrorAction extends Action {
                             "%s. Gateways try again by themselves; see 'ozone mirror status %s'",
                             mirror.getState().getObstacle().replaceFirst("\\.$", ""), bucket);
                 }
-                long bytes = mirror.getState().getRunning().getBytes();
+                long bytes = MirrorText.underWay(mirror.getState()).getBytes();
                 if (mirror.getState().getLatest().getBytes() > 0) {
                     progress.resize(
                             Math.max(bytes, mirror.getState().getLatest().getBytes()));

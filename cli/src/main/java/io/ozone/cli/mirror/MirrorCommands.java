@@ -4,101 +4,33 @@ import static io.ozone.cli.Word.word;
 
 import io.ozone.cli.Group;
 import io.ozone.cli.Output;
-import io.ozone.cli.ReplicationOptions;
-import io.ozone.cli.S3Volume;
 import io.ozone.client.Mirrors;
-import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Units;
-import io.ozone.s3.S3Settings;
 import io.ozone.wire.om.ChangeMirrorCommand;
 import io.ozone.wire.om.Mirror;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Creates, shows, pauses and resumes mirrors. */
+/** Shows, pauses and resumes mirrors. */
 public final class MirrorCommands {
-    private static final String BANDWIDTH = "Read at most so many bytes a second, such as 100MB; 0 = no limit.";
+    static final String BANDWIDTH = "Each mirror reads at most so many bytes a second, such as 100MB; 0 = no limit.";
 
     private MirrorCommands() {}
 
     public static Group group() {
-        return new Group("Copy buckets from another S3 store, with their versions, times and locks.")
+        return new Group("Copy buckets from another S3 store, or keep a second site of another Ozone cluster.")
                 .add(word("remote", "Register the stores that mirrors follow", RemoteCommands::group))
-                .add(word("create", "Create a bucket that follows a bucket of a remote", Create::new))
+                .add(word("create", "Create a bucket that follows a bucket of a remote", CreateCommand::new))
                 .addDefault(word("status", "Show the progress, and what is not copied (the default)", Status::new))
                 .add(word("pause", "Pause a mirror", Pause::new))
                 .add(word("resume", "Resume a mirror, or change its bandwidth", Resume::new))
-                .add(word("verify", "Compare a mirror with its source", RequestCommand.Verify::new))
-                .add(word(
-                        "promote", "Copy the rest, and make a mirror an ordinary bucket", RequestCommand.Promote::new))
+                .add(word("verify", "Compare a mirror with its source", VerifyCommand::new))
+                .add(word("promote", "Copy the rest, and make a mirror an ordinary bucket", PromoteCommand::new))
                 .example("ozone mirror create old/photos --wait");
-    }
-
-    @Command(
-            description = "Create a bucket that follows a bucket of a remote. Clients can read it, and can't change it"
-                    + " until 'ozone mirror promote'.",
-            footerHeading = MirrorAction.EXAMPLES,
-            footer = {
-                "  ozone mirror create old/photos --wait",
-                "  ozone mirror create old/photos --owner alice --bandwidth 50MB"
-            })
-    static final class Create extends MirrorAction {
-        @Parameters(paramLabel = "REMOTE/BUCKET", description = "The bucket to follow.")
-        private String source = "";
-
-        @Option(names = "--name", paramLabel = "BUCKET", description = "The new bucket (default: the source's name).")
-        private String name = "";
-
-        @Option(names = "--owner", paramLabel = "USER", description = "Its owner (default: the current user).")
-        private String owner = "";
-
-        @Option(names = "--bandwidth", paramLabel = "SIZE", description = BANDWIDTH)
-        private String bandwidth = "0";
-
-        @Option(names = "--wait", description = "Return when the first copy has ended.")
-        private boolean waits;
-
-        @Mixin
-        private ReplicationOptions replication = new ReplicationOptions();
-
-        private int exitCode;
-
-        @Override
-        void run(Mirrors mirrors) throws InterruptedException {
-            String[] names = source.replaceFirst("/$", "").split("/", -1);
-            if (names.length != 2) {
-                throw ErrorCode.INVALID_ARGUMENT.failure("'%s' must be REMOTE/BUCKET, as in old/photos", source);
-            }
-            String bucket = name.isEmpty() ? names[1] : name;
-            long bytesPerSecond = Units.parseSize(bandwidth);
-            try (OzoneClient client = connect()) {
-                S3Volume.withVolume(client, settings().get(S3Settings.VOLUME_NAME), text -> note("%s", text), () -> {
-                    mirrors.create(names[0], names[1], bucket, owner, replication.replication(), bytesPerSecond);
-                    return bucket;
-                });
-            }
-            if (!waits) {
-                output().done(
-                                "Bucket %s follows %s; 'ozone mirror status %1$s' shows the progress."
-                                        .formatted(bucket, source),
-                                Map.of("bucket", bucket, "source", source));
-                return;
-            }
-            await(mirrors, bucket, mirror -> mirror.getState().hasCopied()).ifPresent(mirror -> {
-                output().lines(MirrorText.text(mirror), MirrorText.fields(mirror));
-                exitCode = MirrorText.currentAsOf(mirror).isPresent() ? 0 : 1;
-            });
-        }
-
-        @Override
-        protected int exitCode() {
-            return exitCode;
-        }
     }
 
     @Command(
@@ -113,13 +45,13 @@ public final class MirrorCommands {
         void run(Mirrors mirrors) {
             if (!bucket.isEmpty()) {
                 Mirror mirror = require(mirrors, bucket);
-                output().lines(MirrorText.text(mirror), MirrorText.fields(mirror));
+                output().lines(MirrorText.text(bucket, mirror), MirrorText.fields(bucket, mirror));
                 return;
             }
             try (Output.Rows rows = output().rows("bucket", "source", "activity", "completeAsOf")) {
                 for (Mirror mirror : mirrors.list()) {
                     rows.add(
-                            mirror.getBucket(),
+                            mirrors.nameOf(mirror),
                             MirrorText.source(mirror),
                             MirrorText.activity(mirror),
                             MirrorText.currentAsOf(mirror).orElse(null));
@@ -133,13 +65,15 @@ public final class MirrorCommands {
             footerHeading = MirrorAction.EXAMPLES,
             footer = "  ozone mirror pause photos")
     static final class Pause extends MirrorAction {
-        @Parameters(paramLabel = "BUCKET", description = "The mirror.")
-        private String bucket = "";
+        @Mixin
+        private Selection selection = new Selection();
 
         @Override
         void run(Mirrors mirrors) {
-            mirrors.change(bucket, ChangeMirrorCommand.newBuilder().setPaused(true));
-            output().done("Mirror " + bucket + " is paused.", Map.of("bucket", bucket));
+            for (String name : selection.names(mirrors)) {
+                mirrors.change(name, ChangeMirrorCommand.newBuilder().setPaused(true));
+            }
+            output().done(selection.subject() + " paused.", selection.fields());
         }
     }
 
@@ -148,16 +82,16 @@ public final class MirrorCommands {
             footerHeading = MirrorAction.EXAMPLES,
             footer = {"  ozone mirror resume photos", "  ozone mirror resume photos --bandwidth 0"})
     static final class Resume extends MirrorAction {
-        @Parameters(paramLabel = "BUCKET", description = "The mirror.")
-        private String bucket = "";
+        @Mixin
+        private Selection selection = new Selection();
 
         @Option(names = "--bandwidth", paramLabel = "SIZE", description = BANDWIDTH)
         private Optional<String> bandwidth = Optional.empty();
 
         @Option(
                 names = "--accept-source",
-                description = "Follow the source although its bucket was created anew. The mirror then deletes the"
-                        + " keys that this bucket lacks.")
+                description = "Follow the source although its bucket was created anew or restored. The mirror then"
+                        + " deletes the keys that this bucket lacks.")
         private boolean acceptsSource;
 
         @Override
@@ -165,8 +99,13 @@ public final class MirrorCommands {
             ChangeMirrorCommand.Builder change =
                     ChangeMirrorCommand.newBuilder().setPaused(false).setAcceptsSource(acceptsSource);
             bandwidth.map(Units::parseSize).ifPresent(change::setBytesPerSecond);
-            mirrors.change(bucket, change);
-            output().done("Mirror " + bucket + " is resumed.", Map.of("bucket", bucket));
+            if (acceptsSource && selection.isAll()) {
+                throw ErrorCode.INVALID_ARGUMENT.failure("--accept-source deletes keys, so name one bucket");
+            }
+            for (String name : selection.names(mirrors)) {
+                mirrors.change(name, change);
+            }
+            output().done(selection.subject() + " resumed.", selection.fields());
         }
     }
 }

@@ -33,21 +33,29 @@ final class MirrorText {
         if (mirror.getPaused()) {
             return "paused";
         }
+        if (mirror.getWaiting()) {
+            return "waiting for the other site";
+        }
         if (!state.getObstacle().isEmpty()) {
             return "stopped";
         }
         if (mirror.getDue()) {
             return "waiting for a gateway";
         }
-        if (!state.hasRunning()) {
+        if (!state.hasRunning() && !state.hasVerifying()) {
             return mirror.getLease() == 0 ? "resting" : "starting";
         }
-        return switch (state.getRunning().getKind()) {
+        return switch (underWay(state).getKind()) {
             case SURVEY -> "counting";
             case LAST -> "promoting";
             case VERIFY, VERIFY_BYTES -> "verifying";
             default -> "copying";
         };
+    }
+
+    /** The rounds of a site continue during its verification, and are short. */
+    static MirrorPass underWay(MirrorState state) {
+        return state.hasVerifying() && state.getBase() != 0 ? state.getVerifying() : state.getRunning();
     }
 
     /** The pass has all that the source had when it began, unless it has findings. */
@@ -59,7 +67,11 @@ final class MirrorText {
     }
 
     private static Optional<Duration> timeLeft(Mirror mirror) {
-        MirrorPass pass = mirror.getState().getRunning();
+        if (mirror.getState().getBase() != 0 && !mirror.getState().hasVerifying()) {
+            // A round does not know how many changes it has.
+            return Optional.empty();
+        }
+        MirrorPass pass = underWay(mirror.getState());
         long left = mirror.getState().getLatest().getBytes() - pass.getBytes();
         return left > 0 && pass.getBytesPerSecond() > 0 && mirror.getLease() != 0
                 ? Optional.of(Duration.ofSeconds(Math.ceilDiv(left, pass.getBytesPerSecond())))
@@ -70,10 +82,10 @@ final class MirrorText {
         return Units.formatSize(bytes) + " in " + Problem.count(versions, "version");
     }
 
-    static String text(Mirror mirror) {
+    static String text(String name, Mirror mirror) {
         MirrorState state = mirror.getState();
         List<String> lines = new ArrayList<>();
-        lines.add("%s follows %s: %s".formatted(mirror.getBucket(), source(mirror), activity(mirror)));
+        lines.add("%s follows %s: %s".formatted(name, source(mirror), activity(mirror)));
         if (!state.getObstacle().isEmpty()) {
             lines.add("Stopped by:    " + state.getObstacle());
         }
@@ -81,8 +93,8 @@ final class MirrorText {
             lines.add("Source:        "
                     + amount(state.getLatest().getVersions(), state.getLatest().getBytes()));
         }
-        if (state.hasRunning()) {
-            MirrorPass pass = state.getRunning();
+        if (state.hasRunning() || state.hasVerifying()) {
+            MirrorPass pass = underWay(state);
             lines.add("This pass:     %s done, %s copied; reported at %s"
                     .formatted(
                             amount(pass.getVersions(), pass.getBytes()),
@@ -97,7 +109,14 @@ final class MirrorText {
         if (mirror.getBytesPerSecond() > 0) {
             lines.add("Bandwidth:     " + Units.formatSize(mirror.getBytesPerSecond()) + "/s");
         }
-        lines.addAll(losses(mirror.getBucket(), state, unfinished(state)));
+        MirrorPass verified = state.getAnswered();
+        if (verified.getKind() == MirrorPass.Kind.VERIFY || verified.getKind() == MirrorPass.Kind.VERIFY_BYTES) {
+            lines.add("Verified:      at %s, with %s"
+                    .formatted(
+                            Instant.ofEpochMilli(verified.getBegunMillis()),
+                            Problem.count(verified.getFindingCount(), "difference")));
+        }
+        lines.addAll(losses(name, state, unfinished(state)));
         return printable(lines);
     }
 
@@ -120,7 +139,9 @@ final class MirrorText {
         if (!lines.isEmpty()) {
             lines.add("");
             lines.add("To do without these: ozone mirror promote %s --accept-losses %s"
-                    .formatted(bucket, Losses.code(pass, state.getLostSettingsList())));
+                    .formatted(
+                            Selection.isOfAllBuckets(bucket) ? "'" + bucket + "'" : bucket,
+                            Losses.code(pass, state.getLostSettingsList())));
         }
         return lines;
     }
@@ -144,10 +165,10 @@ final class MirrorText {
         return lines.stream().map(PrintableText::of).collect(Collectors.joining("\n"));
     }
 
-    static Map<String, @Nullable Object> fields(Mirror mirror) {
+    static Map<String, @Nullable Object> fields(String name, Mirror mirror) {
         MirrorState state = mirror.getState();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("bucket", mirror.getBucket());
+        fields.put("bucket", name);
         fields.put("source", source(mirror));
         fields.put("activity", activity(mirror));
         fields.put("obstacle", state.getObstacle().isEmpty() ? null : state.getObstacle());

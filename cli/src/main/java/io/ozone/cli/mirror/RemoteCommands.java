@@ -62,6 +62,12 @@ final class RemoteCommands {
                 description = "Trust only these root certificates, in PEM (default: the roots of the gateways' Java).")
         private Optional<Path> roots = Optional.empty();
 
+        @Option(
+                names = "--site",
+                description = "It is another Ozone cluster, and this one is to be its second site. The key needs the"
+                        + " policy MirrorSource there.")
+        private boolean site;
+
         @Override
         void run(Mirrors mirrors) throws IOException {
             String url = endpoint.strip().toLowerCase(Locale.ROOT).replaceFirst("/$", "");
@@ -69,6 +75,7 @@ final class RemoteCommands {
                     .setName(name)
                     .setEndpoint(url.contains("://") ? url : "https://" + url)
                     .setRegion(region)
+                    .setSite(site)
                     .setAccessId(accessId)
                     .setSecret(
                             secretFile.equals("-")
@@ -96,9 +103,10 @@ final class RemoteCommands {
     static final class ListAll extends MirrorAction {
         @Override
         void run(Mirrors mirrors) {
-            try (Output.Rows rows = output().rows("name", "endpoint", "region", "accessKey")) {
+            try (Output.Rows rows = output().rows("name", "endpoint", "region", "accessKey", "site")) {
                 mirrors.remotes()
-                        .forEach(one -> rows.add(one.getName(), one.getEndpoint(), one.getRegion(), one.getAccessId()));
+                        .forEach(one -> rows.add(
+                                one.getName(), one.getEndpoint(), one.getRegion(), one.getAccessId(), one.getSite()));
             }
         }
     }

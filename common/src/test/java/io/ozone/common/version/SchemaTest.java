@@ -39,6 +39,7 @@ class SchemaTest {
                     io.ozone.wire.security.ConsolePass.getDescriptor(),
                     io.ozone.wire.om.RewriteBatch.getDescriptor(),
                     io.ozone.wire.om.Mirror.getDescriptor(),
+                    io.ozone.wire.om.SiteRequest.getDescriptor(),
                     Amount.getDescriptor(),
                     Manifest.getDescriptor())
             .map(Descriptor::getFile)

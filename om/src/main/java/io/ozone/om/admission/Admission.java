@@ -86,7 +86,7 @@ public final class Admission {
             case CREATE_DIRECTORY -> ready(paths.createDirectory(command));
             case RENAME_PATH -> ready(paths.rename(command));
             case DELETE_PATH -> ready(paths.delete(command));
-            case SET_READ_ONLY, RECORD_KEY_USE, REPORT_MIRROR -> ready(command);
+            case SET_READ_ONLY, RECORD_KEY_USE, REPORT_MIRROR, COPY_ROW -> ready(command);
             case CHANGE_IDENTITIES -> ready(changeIdentities(command));
             case SYNC_FILE -> ready(keys.syncFile(command));
             case RECOVER_LEASE -> ready(paths.recoverLease(command));
@@ -118,6 +118,7 @@ public final class Admission {
             case REWRITE_BUCKET -> keys.rewriteBucket(command);
             case SET_REMOTE -> ready(MirrorAdmission.setRemote(command));
             case CREATE_MIRROR -> ready(MirrorAdmission.create(command, this::createBucket));
+            case COPY_SETTINGS -> ready(MirrorAdmission.copySettings(command, targets));
             case CHANGE_MIRROR -> ready(MirrorAdmission.change(command));
             case DELETE_OPEN_KEYS,
                     END_BLOCK_LEASES,

@@ -64,7 +64,7 @@ final class ConfigurationAdmission {
         }
     }
 
-    private static void check(BucketConfiguration configuration) {
+    static void check(BucketConfiguration configuration) {
         BucketConfigurationKind kind = configuration.getKind();
         checkKind(kind);
         boolean lifecycle = kind == BucketConfigurationKind.LIFECYCLE;

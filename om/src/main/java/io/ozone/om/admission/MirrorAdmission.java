@@ -1,18 +1,22 @@
 package io.ozone.om.admission;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Versions;
+import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.ChangeMirrorCommand;
 import io.ozone.wire.om.CreateBucketCommand;
 import io.ozone.wire.om.CreateMirrorCommand;
 import io.ozone.wire.om.MirrorPass;
 import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.PortableSettings;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.SetRemoteCommand;
 import io.ozone.wire.om.SourceVersion;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -40,7 +44,7 @@ final class MirrorAdmission {
 
     /** For every command. */
     static void checkCopier(OmCommand command) {
-        if (!command.hasMirror() && !command.hasReportMirror()) {
+        if (!command.hasMirror() && !command.hasReportMirror() && !command.hasCopySettings() && !command.hasCopyRow()) {
             return;
         }
         if (!command.getCaller().getGateway()) {
@@ -80,25 +84,60 @@ final class MirrorAdmission {
     /** @param createBucket admits the creation of a bucket */
     static OmCommand create(OmCommand command, UnaryOperator<OmCommand> createBucket) {
         CreateMirrorCommand request = command.getCreateMirror();
-        requireName("source bucket", request.getSourceBucket());
+        boolean isOfAll = request.getSourceBucket().equals(MirrorNames.ALL_BUCKETS);
+        if (!isOfAll) {
+            Arrays.stream(request.getSourceBucket().split("/", 2)).forEach(name -> requireName("source bucket", name));
+        }
+        require(isOfAll || !request.getIdentities(), "Identities are followed together with all buckets of a site");
         requireRate(request.getBytesPerSecond());
         CreateBucketCommand.Builder plain = CreateBucketCommand.newBuilder()
                 .setVolume(request.getCreate().getVolume())
-                .setBucket(request.getCreate().getBucket())
+                .setBucket(isOfAll ? "any" : request.getCreate().getBucket())
                 .setOwner(request.getCreate().getOwner())
                 .setLayout(BucketLayout.OBJECT_STORE);
         if (request.getCreate().hasReplication()) {
             plain.setReplication(request.getCreate().getReplication());
         }
+        CreateBucketCommand.Builder admitted =
+                createBucket.apply(command.toBuilder().setCreateBucket(plain).build()).getCreateBucket().toBuilder();
+        if (isOfAll) {
+            admitted.setBucket(MirrorNames.ofAllBuckets(request.getRemote()));
+        }
         return command.toBuilder()
                 .setCreateMirror(request.toBuilder()
-                        .setCreate(createBucket
-                                .apply(command.toBuilder()
-                                        .setCreateBucket(plain)
-                                        .build())
-                                .getCreateBucket())
+                        .setCreate(admitted)
                         .setIdSuffix("-" + HexFormat.of().toHexDigits(RANDOM.nextInt())))
                 .build();
+    }
+
+    /** Leaves out notifications for targets that this cluster lacks. The copier then reports the difference. */
+    static OmCommand copySettings(OmCommand command, NotificationTargets targets) {
+        OmCommand.Builder admitted = command.toBuilder();
+        PortableSettings.Builder settings = admitted.getCopySettingsBuilder()
+                .setNotificationLimit(targets.limit())
+                .getSettingsBuilder()
+                .clearConfigurations();
+        Admission.checkText("owner", settings.getBucket().getOwner());
+        require(
+                Set.of(BucketLayout.OBJECT_STORE, BucketLayout.FILE_SYSTEM_OPTIMIZED)
+                        .contains(settings.getBucket().getLayout()),
+                "This release does not know the layout of the source. Upgrade this cluster");
+        for (BucketConfiguration one : command.getCopySettings().getSettings().getConfigurationsList()) {
+            ConfigurationAdmission.check(one);
+            if (hasTargets(one, targets)) {
+                settings.addConfigurations(one);
+            }
+        }
+        return admitted.build();
+    }
+
+    private static boolean hasTargets(BucketConfiguration configuration, NotificationTargets targets) {
+        try {
+            targets.check(configuration.getNotification());
+            return true;
+        } catch (Refusal unknown) {
+            return false;
+        }
     }
 
     static OmCommand change(OmCommand command) {

@@ -11,6 +11,7 @@ import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.write.ChangedNames;
 import io.ozone.wire.om.OmCommand;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /** The leader's checks of commands about snapshots, and of those that name something in a snapshot. */
@@ -18,11 +19,16 @@ import org.jspecify.annotations.NullMarked;
 final class SnapshotAdmission {
     private static final int MAX_NAME_LENGTH = 255;
     private static final int MAX_KEPT = 1_000;
+    private static final Pattern FOLLOWER = Pattern.compile("-[0-9a-f]{8,32}");
 
     private SnapshotAdmission() {}
 
     static OmCommand create(OmCommand command) {
-        checkName(command.getCreateSnapshot().getSnapshot());
+        if (command.getCreateSnapshot().hasRound()) {
+            checkFollower(command, command.getCreateSnapshot().getRound().getFollower());
+        } else {
+            checkName(command.getCreateSnapshot().getSnapshot());
+        }
         return command.toBuilder()
                 .setCreateSnapshot(
                         command.getCreateSnapshot().toBuilder().clearEnds().clearPeriod())
@@ -36,7 +42,11 @@ final class SnapshotAdmission {
     }
 
     static OmCommand delete(OmCommand command) {
-        checkName(command.getDeleteSnapshot().getSnapshot());
+        if (command.getDeleteSnapshot().getFollower().isEmpty()) {
+            checkName(command.getDeleteSnapshot().getSnapshot());
+        } else {
+            checkFollower(command, command.getDeleteSnapshot().getFollower());
+        }
         return command.toBuilder()
                 .setDeleteSnapshot(command.getDeleteSnapshot().toBuilder().setLimit(PurgeSnapshot.BATCH))
                 .build();
@@ -60,6 +70,15 @@ final class SnapshotAdmission {
             }
         }
         return command;
+    }
+
+    private static void checkFollower(OmCommand command, String follower) {
+        if (!command.getCaller().getGateway()) {
+            throw new Refusal(ErrorCode.PERMISSION_DENIED, "Only an S3 gateway keeps snapshots for a mirror");
+        }
+        if (!FOLLOWER.matcher(follower).matches()) {
+            throw new Refusal(ErrorCode.INVALID_ARGUMENT, "The id of the mirror is not valid");
+        }
     }
 
     private static void checkName(String name) {

@@ -34,7 +34,7 @@ public final class TimeAdmission {
 
     /** @throws Refusal OBJECT_LOCKED, INVALID_STATE, KEY_NOT_FOUND */
     public static OmCommand prepare(CommandLog<?, ?> node, OmCommand command) {
-        if (command.hasRestoreSnapshot()) {
+        if (command.hasRestoreSnapshot() || command.hasCreateMirror() || command.hasChangeMirror()) {
             // The snapshot that undoes the restore is named after the stamp.
             node.advanceStamp();
         }

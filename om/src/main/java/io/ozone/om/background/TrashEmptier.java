@@ -80,7 +80,7 @@ public final class TrashEmptier implements PeriodicTasks.Task {
         List<Step> steps = new ArrayList<>();
         try (Snapshot rows = proposals.rows()) {
             rows.get(OmTables.BUCKETS, bucketRow)
-                    .filter(Directories::areIn)
+                    .filter(bucket -> Directories.areIn(bucket) && !bucket.getMirrored())
                     .ifPresent(bucket -> plan(rows, bucket, now, steps));
         }
         for (Step step : steps) {

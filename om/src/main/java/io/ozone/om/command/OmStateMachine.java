@@ -35,6 +35,8 @@ import io.ozone.om.command.key.SetKeyMetadata;
 import io.ozone.om.command.key.SetKeyTags;
 import io.ozone.om.command.key.SyncFile;
 import io.ozone.om.command.key.TruncateFile;
+import io.ozone.om.command.mirror.CopyRow;
+import io.ozone.om.command.mirror.CreateMirror;
 import io.ozone.om.command.mirror.MirrorCommands;
 import io.ozone.om.command.mirror.MirroredTx;
 import io.ozone.om.command.notification.SettleNotifications;
@@ -193,9 +195,11 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.REPLACE_BLOCKS, OmCommand::getReplaceBlocks, ReplaceBlocks::apply)
                     .on(CommandCase.PAUSE_REWRITES, OmCommand::getPauseRewrites, ReplaceBlocks::pause)
                     .on(CommandCase.SET_REMOTE, OmCommand::getSetRemote, MirrorCommands::setRemote)
-                    .on(CommandCase.CREATE_MIRROR, MirrorCommands::create)
+                    .on(CommandCase.CREATE_MIRROR, CreateMirror::apply)
                     .on(CommandCase.CHANGE_MIRROR, OmCommand::getChangeMirror, MirrorCommands::change)
                     .on(CommandCase.REPORT_MIRROR, OmCommand::getReportMirror, MirrorCommands::report)
+                    .on(CommandCase.COPY_SETTINGS, MirrorCommands::copySettings)
+                    .on(CommandCase.COPY_ROW, CopyRow::apply)
                     .build();
 
     @Override
@@ -211,7 +215,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
             if (command.getBucketId() != 0) {
                 BucketIds.check(rows, command);
             }
-            TreeTx tree = new TreeTx(new MirroredTx(new VersionIndex(rows), stamp, command.getMirror()), stamp);
+            TreeTx tree = MirroredTx.around(new VersionIndex(rows), stamp, command);
             OmReply reply = commands.apply(tree, stamp, command);
             tree.finish();
             rows.finish();
@@ -245,6 +249,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
             case COMPLETE_MULTIPART_UPLOAD, ABORT_MULTIPART_UPLOAD, DELETE_KEYS, DELETE_BUCKET, CONCAT_FILES -> true;
             case CREATE_SNAPSHOT, DELETE_SNAPSHOT, RESTORE_SNAPSHOT, SET_OWNER_QUOTA, SET_REMOTE -> true;
             case CONTINUE_REWRITE_PASS, TRANSITION_KEYS, REPLACE_BLOCKS -> true;
+            case CREATE_MIRROR, CHANGE_MIRROR, REPORT_MIRROR, COPY_SETTINGS -> true;
             case CREATE_KEY -> !command.getCreateKey().getSourceKey().isEmpty();
             default -> false;
         };

@@ -14,7 +14,7 @@ import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.RemoteList;
 import org.jspecify.annotations.NullMarked;
 
-/** The mirrors of a volume, and the remotes. */
+/** The mirrors, and the remotes. */
 @NullMarked
 final class ListMirrors {
     private static final int PAGE_BYTES = 1 << 20;
@@ -28,10 +28,8 @@ final class ListMirrors {
                     .ifPresent(list::addMirrors);
             return OmAnswer.newBuilder().setMirrors(list).build();
         }
-        try (Cursor<String, Mirror> rows = reader.scan(
-                OmTables.MIRRORS,
-                Rows.bucket(query.getVolume(), ""),
-                Rows.bucket(query.getVolume(), query.getStartAfter()))) {
+        String prefix = query.getVolume().isEmpty() ? "/" : Rows.bucketsOf(query.getVolume());
+        try (Cursor<String, Mirror> rows = reader.scan(OmTables.MIRRORS, prefix, prefix + query.getStartAfter())) {
             for (int bytes = 0; !list.getTruncated() && rows.next(); ) {
                 list.addMirrors(rows.value());
                 bytes += rows.value().getSerializedSize();

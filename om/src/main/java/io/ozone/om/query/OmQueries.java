@@ -65,6 +65,8 @@ public final class OmQueries {
         on(QueryCase.LIST_OWNER_QUOTAS, OmQuery::getListOwnerQuotas, new ListOwnerQuotas(pageSize)::answer);
         on(QueryCase.LIST_MIRRORS, OmQuery::getListMirrors, ListMirrors::mirrors);
         on(QueryCase.LIST_REMOTES, OmQuery::getListRemotes, ListMirrors::remotes);
+        on(QueryCase.LIST_ROWS, OmQuery::getListRows, SiteQueries::rows);
+        on(QueryCase.GET_SETTINGS, OmQuery::getGetSettings, SiteQueries::settings);
         on(QueryCase.SERVICE_LIST, OmQuery::getServiceList, new ServiceList(services)::answer);
     }
 
@@ -89,8 +91,10 @@ public final class OmQueries {
             case GET_BUCKET_ACCESS, LIST_DIRECTORY, LIST_OPEN_FILES, LIST_SNAPSHOTS, LIST_CHANGES, PLAN_RESTORE -> true;
             case CHECK_ENTRIES, EXPLAIN_ACCESS, PLAN_UNIFICATION, PLAN_REWRITE, GET_BUCKET_REWRITE -> true;
             case GET_S3_SECRET, READ_IDENTITIES, GET_PRINCIPAL, LIST_OWNER_QUOTAS, LIST_MIRRORS, LIST_REMOTES -> true;
+            case LIST_ROWS, GET_SETTINGS -> true;
             case LOOKUP_KEY ->
                 !query.getLookupKey().getVersionId().isEmpty()
+                        || query.getMirror().getSnapshot() != 0
                         || SnapshotQuery.of(query).isPresent();
             case GET_PATH -> SnapshotQuery.of(query).isPresent();
             default -> false;
@@ -109,6 +113,10 @@ public final class OmQueries {
     public OmAnswer answer(Reader reader, OmQuery query, BiConsumer<Reader, OmQuery> authorization) {
         TreeReader rows = new TreeReader(new BeforeRestore(reader));
         OmQuery followed = BucketLinks.follow(rows, query);
+        if (query.getMirror().getSnapshot() != 0) {
+            authorization.accept(rows.stored(), followed);
+            return answerFromStored(SiteQueries.hidden(rows.stored(), followed), followed);
+        }
         Optional<SnapshotQuery> inSnapshot = SnapshotQuery.of(followed).filter(named -> named.appliesTo(rows));
         if (inSnapshot.isPresent()) {
             return inSnapshot.get().answer(rows.stored(), authorization, this::answerFromStored);

@@ -35,6 +35,7 @@ public final class RecentRules {
             CommandCase.SET_VOLUME_PROPERTY,
             CommandCase.CREATE_BUCKET,
             CommandCase.CREATE_MIRROR,
+            CommandCase.COPY_SETTINGS,
             CommandCase.SET_BUCKET_PROPERTY,
             CommandCase.DELETE_BUCKET,
             CommandCase.PUT_BUCKET_CONFIGURATION,

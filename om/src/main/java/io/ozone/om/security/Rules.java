@@ -147,6 +147,8 @@ final class Rules {
         on(CommandCase.CREATE_MIRROR, Who.ADMINISTRATORS);
         on(CommandCase.CHANGE_MIRROR, Who.ADMINISTRATORS);
         on(CommandCase.REPORT_MIRROR, Who.ADMINISTRATORS);
+        on(CommandCase.COPY_SETTINGS, Who.ADMINISTRATORS);
+        on(CommandCase.COPY_ROW, Who.ADMINISTRATORS);
 
         on(CommandCase.DELETE_OPEN_KEYS, Who.OM_ITSELF);
         on(CommandCase.END_BLOCK_LEASES, Who.OM_ITSELF);
@@ -219,6 +221,8 @@ final class Rules {
         on(QueryCase.LIST_OWNER_QUOTAS, Who.READING_ADMINISTRATORS);
         on(QueryCase.LIST_MIRRORS, Who.READING_ADMINISTRATORS);
         on(QueryCase.LIST_REMOTES, Who.ADMINISTRATORS);
+        on(QueryCase.LIST_ROWS, Who.ADMINISTRATORS);
+        on(QueryCase.GET_SETTINGS, Who.ADMINISTRATORS);
         on(QueryCase.LIST_OPEN_FILES, Who.READING_ADMINISTRATORS);
         on(QueryCase.RENEW_LEASES, Who.EVERYBODY);
         on(QueryCase.GET_SPACE, Who.EVERYBODY);

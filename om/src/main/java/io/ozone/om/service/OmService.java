@@ -149,7 +149,10 @@ public final class OmService extends OzoneManagerImplBase {
                 .whenComplete((reply, failure) -> {
                     recent.after(command);
                     commandMeters.record(command.getCommandCase(), failure != null, start);
-                    if (failure == null && (command.hasRestoreSnapshot() || command.hasSetSnapshotSchedule())) {
+                    if (failure == null
+                            && (command.hasRestoreSnapshot()
+                                    || command.hasSetSnapshotSchedule()
+                                    || command.getChangeMirror().getForce())) {
                         snapshotWork.run();
                     }
                     end(observer, reply, failure);

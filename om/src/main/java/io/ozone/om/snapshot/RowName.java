@@ -34,7 +34,7 @@ public record RowName(String bucketRow, boolean isVersion, String rest) {
                     letter == PURGED);
         }
 
-        String row() {
+        public String row() {
             return Snapshots.row(name.bucketRow, snapshot) + "/" + (isPurged ? PURGED : name.letter()) + name.rest;
         }
 

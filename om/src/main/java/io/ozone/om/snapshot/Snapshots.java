@@ -39,6 +39,24 @@ public final class Snapshots {
         return find(rows, bucketRow, name).orElseThrow(() -> missing(ErrorCode.SNAPSHOT_NOT_FOUND, bucketRow, name));
     }
 
+    /** Refuses a number that no hidden snapshot has. */
+    public static void requireHidden(Reader rows, String bucketRow, long number) {
+        if (rows.get(OmTables.SNAPSHOTS, row(bucketRow, number))
+                .filter(snapshot -> snapshot.getName().isEmpty())
+                .isEmpty()) {
+            throw new Refusal(
+                    ErrorCode.SNAPSHOT_NOT_FOUND,
+                    "Bucket " + bucketRow + " no longer keeps the snapshot of this round");
+        }
+    }
+
+    /** Whether a row of the bucket may have changed since this snapshot. */
+    public static boolean hasChanges(Reader rows, String bucketRow, long since) {
+        try (Cursor<String, String> index = rows.scan(OmTables.CHANGED_ROWS, bucketRow + "/", null)) {
+            return index.next() && RowName.Indexed.parse(index.key()).snapshot() >= since;
+        }
+    }
+
     public static Refusal missing(ErrorCode code, String bucketRow, String name) {
         return new Refusal(
                 code,
@@ -63,7 +81,7 @@ public final class Snapshots {
                 + "; try again when that has finished";
     }
 
-    /** Stores a snapshot under a name that must be free. */
+    /** Stores a snapshot under a name that must be free. A hidden snapshot has no name. */
     public static void put(Tx tx, String bucketRow, SnapshotRow snapshot) {
         String nameRow = nameRow(bucketRow, snapshot.getName());
         if (tx.contains(OmTables.SNAPSHOT_NAMES, nameRow)) {
@@ -72,7 +90,9 @@ public final class Snapshots {
                     "There is already a snapshot '" + snapshot.getName() + "' of " + bucketRow
                             + "; choose another name");
         }
-        tx.put(OmTables.SNAPSHOT_NAMES, nameRow, snapshot.getNumber());
+        if (!snapshot.getName().isEmpty()) {
+            tx.put(OmTables.SNAPSHOT_NAMES, nameRow, snapshot.getNumber());
+        }
         tx.put(OmTables.SNAPSHOTS, row(bucketRow, snapshot.getNumber()), snapshot);
     }
 
@@ -89,6 +109,7 @@ public final class Snapshots {
         RowName name = RowName.ofSaved(savedRow);
         String snapshot = rows.get(OmTables.SNAPSHOTS, row(name.bucketRow(), RowName.snapshotOf(savedRow)))
                 .map(SnapshotRow::getName)
+                .filter(shown -> !shown.isEmpty())
                 .orElse("...");
         String top = name.bucketRow() + "/" + SnapshotPath.prefixOf(snapshot);
         if (rows.get(OmTables.BUCKETS, name.bucketRow())

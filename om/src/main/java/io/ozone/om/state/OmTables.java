@@ -12,6 +12,7 @@ import io.ozone.wire.om.DeletedDirectory;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.FileClaim;
+import io.ozone.wire.om.Follower;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.LinkRecord;
@@ -184,6 +185,10 @@ public final class OmTables {
     public static final Table<String, Mirror> MIRRORS =
             new Table<>("mirrorTable", Codec.TEXT, Codec.message(Mirror.parser()));
 
+    /** /volume/bucket/follower → the hidden snapshots that the bucket keeps for a mirror. */
+    public static final Table<String, Follower> FOLLOWERS =
+            new Table<>("followerTable", Codec.TEXT, Codec.message(Follower.parser()));
+
     /** {@link Rows#versionId} → the number of each row in {@link #VERSIONS} that stores its id. */
     public static final Table<String, Long> VERSION_IDS = new Table<>("versionIdTable", Codec.TEXT, Codec.LONG);
 
@@ -267,6 +272,7 @@ public final class OmTables {
                     REWRITE_PASSES,
                     REMOTES,
                     MIRRORS,
+                    FOLLOWERS,
                     VERSION_IDS,
                     META));
 

@@ -7,6 +7,7 @@ import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Versioning;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -99,7 +100,17 @@ public final class Versions {
                 .filter(current -> current.getVersionId().equals(id))
                 .map(Key::getVersion)
                 .or(() -> reader.get(OmTables.VERSION_IDS, Rows.versionId(row, id)))
+                .or(() -> numberOfEarlier(reader, bucket, key, id))
                 .orElse(Long.MAX_VALUE);
+    }
+
+    /** The versions that a bucket had before it became a mirror store no ids. */
+    private static Optional<Long> numberOfEarlier(Reader reader, Bucket bucket, String key, String id) {
+        return Optional.of(parse(id))
+                .filter(number -> number > 0)
+                .map(number -> find(reader, bucket, key, number))
+                .filter(version -> version.getVersionId().isEmpty())
+                .map(Key::getVersion);
     }
 
     /** As {@link #find(Reader, Bucket, String, long)}. */
@@ -117,12 +128,16 @@ public final class Versions {
         if (id.equals(NULL_ID)) {
             return 0;
         }
-        String digits = id.startsWith(VERSION) ? id.substring(VERSION.length()) : "";
-        long number = isHex(digits) ? HexFormat.fromHexDigitsToLong(digits) : 0;
+        long number = parse(id);
         if (number <= 0) {
             throw new Refusal(ErrorCode.INVALID_ARGUMENT, "Invalid version id specified: '" + id + "'");
         }
         return number;
+    }
+
+    private static long parse(String id) {
+        String digits = id.startsWith(VERSION) ? id.substring(VERSION.length()) : "";
+        return isHex(digits) ? HexFormat.fromHexDigitsToLong(digits) : 0;
     }
 
     /** Lower case only, so that a version has one id. */

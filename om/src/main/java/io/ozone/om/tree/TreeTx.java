@@ -31,6 +31,7 @@ public final class TreeTx extends TreeReader implements Tx {
     private String changedRoot = "";
 
     private boolean prunes = true;
+    private boolean setsTimes = true;
 
     public TreeTx(Tx tx, Stamp stamp) {
         super(tx);
@@ -83,6 +84,12 @@ public final class TreeTx extends TreeReader implements Tx {
         prunes = false;
     }
 
+    /** For a copier that sets each directory itself: no directory is removed, or gets a new time. */
+    public void leaveDirectories() {
+        prunes = false;
+        setsTimes = false;
+    }
+
     /**
      * The key that is deleted and put next only moves. It gets no group or mode from its new directory, and the
      * directories that stay above it keep their rights.
@@ -121,7 +128,7 @@ public final class TreeTx extends TreeReader implements Tx {
      * @return the directory; null = the bucket itself
      */
     public Key count(String bucketRow, String row, int more) {
-        boolean hasTimes = stamp.version() >= ClusterVersion.FILE_LEASES;
+        boolean hasTimes = setsTimes && stamp.version() >= ClusterVersion.FILE_LEASES;
         if (row.isEmpty()) {
             changedRoot = hasTimes ? bucketRow : "";
             return null;

@@ -62,8 +62,13 @@ public final class SnapshotChecks {
     private void checkSnapshots() {
         Map<String, Long> names = new HashMap<>();
         each(OmTables.SNAPSHOT_NAMES, names::put);
+        each(
+                OmTables.FOLLOWERS,
+                (row, follower) -> follower.getSnapshotsList()
+                        .forEach(number -> names.put(Snapshots.row(Rows.bucketOf(row), number), number)));
         each(OmTables.SNAPSHOTS, (row, snapshot) -> {
-            Long named = names.remove(Snapshots.nameRow(Rows.bucketOf(row), snapshot.getName()));
+            Long named = names.remove(
+                    snapshot.getName().isEmpty() ? row : Snapshots.nameRow(Rows.bucketOf(row), snapshot.getName()));
             require(named != null && named == snapshot.getNumber(), "the name of snapshot %s does not lead to it", row);
             SnapshotSummary.Builder summary = summary(row);
             summary.setCount(summary.getCount() + 1).setNewest(Math.max(summary.getNewest(), snapshot.getNumber()));

@@ -36,15 +36,18 @@ final class ClusterKeys implements KeyWrapper {
 
     @Override
     public DataKey generate(Encryption about) {
-        KeyRing.Version key = found(about, () -> keys.newest(name(about), makes(about)));
         byte[] plain = WrappedKeys.random(WrappedKeys.KEY_BYTES);
+        return new DataKey(plain, wrap(plain, about));
+    }
+
+    @Override
+    public byte[] wrap(byte[] plain, Encryption about) {
+        KeyRing.Version key = found(about, () -> keys.newest(name(about), makes(about)));
         byte[] wrapped = WrappedKeys.wrap(key.material(), plain, about);
-        return new DataKey(
-                plain,
-                ByteBuffer.allocate(Integer.BYTES + wrapped.length)
-                        .putInt(key.number())
-                        .put(wrapped)
-                        .array());
+        return ByteBuffer.allocate(Integer.BYTES + wrapped.length)
+                .putInt(key.number())
+                .put(wrapped)
+                .array();
     }
 
     @Override

@@ -101,7 +101,12 @@ public final class CustomerKey implements KeyWrapper {
     @Override
     public DataKey generate(Encryption about) {
         byte[] plain = WrappedKeys.random(WrappedKeys.KEY_BYTES);
-        return new DataKey(plain, WrappedKeys.wrap(key, plain, about));
+        return new DataKey(plain, wrap(plain, about));
+    }
+
+    @Override
+    public byte[] wrap(byte[] plain, Encryption about) {
+        return WrappedKeys.wrap(key, plain, about);
     }
 
     /** @throws io.ozone.s3.error.S3Exception AccessDenied */

@@ -22,6 +22,9 @@ interface KeyWrapper {
      */
     DataKey generate(Encryption about);
 
+    /** Wraps the data key of an object that was encrypted at another site. */
+    byte[] wrap(byte[] plain, Encryption about);
+
     /** Unwraps the data key in the row of an object or upload. */
     byte[] unwrap(Encryption row);
 }

@@ -121,6 +121,21 @@ public final class ObjectEncryption {
         return key(stored, null);
     }
 
+    /** The data key of an object with SSE-S3 or SSE-KMS, for a second site. */
+    public byte[] exportKey(Encryption stored) {
+        return wrapper(stored, null).unwrap(stored);
+    }
+
+    /** The row under which this cluster keeps a data key of {@link #exportKey}. A KMS key keeps its name. */
+    public Encryption importKey(Encryption atSource, byte[] dataKey) {
+        Encryption row = atSource.toBuilder()
+                .setProvider(atSource.getScheme() == EncryptionScheme.SSE_KMS ? provider : "")
+                .build();
+        return row.toBuilder()
+                .setWrappedKey(ByteString.copyFrom(wrapper(row, null).wrap(dataKey, row)))
+                .build();
+    }
+
     private ContentKey newKey(EncryptionRequest requested) {
         if (requested.scheme() == EncryptionScheme.ENCRYPTION_SCHEME_UNSPECIFIED) {
             return ContentKey.NONE;

@@ -48,6 +48,13 @@ final class VaultKeys implements KeyWrapper {
     }
 
     @Override
+    public byte[] wrap(byte[] plain, Encryption about) {
+        Map<String, Object> ask = new HashMap<>();
+        ask.put("plaintext", Base64.getEncoder().encodeToString(plain));
+        return text(call("encrypt", about, ask), "ciphertext").getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
     public byte[] unwrap(Encryption row) {
         Map<String, Object> ask = new HashMap<>();
         ask.put("ciphertext", row.getWrappedKey().toStringUtf8());

@@ -7,12 +7,12 @@ import java.util.Objects;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Says what has gone wrong, for the status of a mirror. */
-final class Failures {
+public final class Failures {
     private static final int LONGEST = 400;
 
     private Failures() {}
 
-    static String describe(Throwable failure) {
+    public static String describe(Throwable failure) {
         return Ascii.truncate(text(failure), LONGEST, "...");
     }
 

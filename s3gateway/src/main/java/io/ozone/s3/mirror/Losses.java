@@ -33,7 +33,7 @@ public final class Losses {
                 .sum();
     }
 
-    private static long hash(String text) {
+    public static long hash(String text) {
         return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).asLong();
     }
 }

@@ -6,13 +6,10 @@ import io.ozone.common.text.PrintableText;
 import io.ozone.common.time.Clock;
 import io.ozone.wire.om.MirrorFinding;
 import io.ozone.wire.om.MirrorPass;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Continues a pass. Many keys are under way at once, and the position moves only over those that have ended, so any
  * gateway can continue behind it.
  */
-final class PassRun {
+public final class PassRun {
     private static final Logger LOG = LoggerFactory.getLogger(PassRun.class);
 
     /** So many versions can overtake a large one. */
@@ -50,14 +47,14 @@ final class PassRun {
     }
 
     /** For any thread. */
-    synchronized MirrorPass progress() {
+    public synchronized MirrorPass progress() {
         long nanos = Math.max(1, clock.nanos() - begunNanos);
         return pass.setReportedMillis(clock.millis())
                 .setBytesPerSecond((long) (1e9 * (pass.getBytes() - bytesBefore) / nanos))
                 .build();
     }
 
-    synchronized void addFinding(MirrorFinding finding) {
+    public synchronized void addFinding(MirrorFinding finding) {
         LOG.warn(
                 "Mirror {}, key '{}' {}: {}",
                 bucket,
@@ -77,55 +74,48 @@ final class PassRun {
         return Ascii.truncate(text, LONGEST_TEXT, "...");
     }
 
-    void run(KeyWalk keys, KeyStep step, Executor workers) throws InterruptedException {
-        MirrorPass.Kind kind = progress().getKind();
-        for (Optional<KeyWalk.Key> next = keys.next(); next.isPresent(); next = keys.next()) {
-            KeyWalk.Key key = next.get();
-            MirrorPass.Builder counts = MirrorPass.newBuilder()
-                    .setPosition(key.name())
-                    .setVersions(key.source().size())
-                    .setBytes(key.source().stream().mapToLong(Version::length).sum());
-            int versions = key.source().size() + key.local().size();
-            window.add(new Started(
-                    kind != MirrorPass.Kind.SURVEY && step.isNeeded(key)
-                            ? CompletableFuture.supplyAsync(() -> runStep(step, key, counts), workers)
-                            : CompletableFuture.completedFuture(counts.build()),
-                    versions));
-            versionsInWindow += versions;
-            while (!window.isEmpty()
-                    && (versionsInWindow > WINDOW || window.getFirst().counts.isDone())) {
-                endFirst();
-            }
-        }
-        while (!window.isEmpty()) {
+    /**
+     * Adds the next key. It waits while too many are under way.
+     *
+     * @param counts those of the key, with its name as the position. A failure stops the pass
+     * @param versions how many the key keeps in memory meanwhile
+     */
+    public void add(CompletableFuture<MirrorPass> counts, int versions) throws InterruptedException {
+        window.add(new Started(counts, versions));
+        versionsInWindow += versions;
+        while (!window.isEmpty()
+                && (versionsInWindow > WINDOW || window.getFirst().counts.isDone())) {
             endFirst();
         }
     }
 
-    /** The next pass tries a failed key again. */
-    private static MirrorPass runStep(KeyStep step, KeyWalk.Key key, MirrorPass.Builder counts) {
-        try {
-            step.run(key, counts);
-        } catch (IOException | RuntimeException e) {
-            counts.addFindingsBuilder().setKey(key.name()).setReason(Failures.describe(e));
+    /** Waits for all keys. */
+    public MirrorPass finish() throws InterruptedException {
+        while (!window.isEmpty()) {
+            endFirst();
         }
-        if (counts.getFindingsCount() > 0) {
-            counts.setFindingSum(Losses.hash(key.source()));
-        }
-        return counts.build();
+        return progress();
+    }
+
+    /** Whether the pass names each key that has a finding. */
+    public static boolean namesAllKeys(MirrorPass pass) {
+        return pass.getFindingCount() == pass.getFindingsCount()
+                && pass.getFindingsList().stream().allMatch(one -> one.getKey().length() < LONGEST_TEXT);
     }
 
     private void endFirst() throws InterruptedException {
         Started first = window.removeFirst();
         versionsInWindow -= first.versions;
         try {
-            add(first.counts.get());
+            count(first.counts.get());
         } catch (ExecutionException e) {
-            throw ErrorCode.IO_ERROR.failure("%s", Failures.describe(e));
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : ErrorCode.IO_ERROR.failure("%s", Failures.describe(e));
         }
     }
 
-    private synchronized void add(MirrorPass counts) {
+    private synchronized void count(MirrorPass counts) {
         pass.setPosition(counts.getPosition())
                 .setVersions(pass.getVersions() + counts.getVersions())
                 .setBytes(pass.getBytes() + counts.getBytes())

@@ -75,6 +75,8 @@ public final class Permissions {
         rule("GetCallerIdentity", KNOWN);
         // The token has the permissions and the expiry of its caller.
         rule("GetOzoneToken", KNOWN);
+        // The operation checks a permission that is about no bucket.
+        rule("ServeSite", KNOWN);
         rule("GetSessionToken", NO_SESSION);
         rule("AssumeRole", NO_SESSION);
         // The token and the role's trust policy decide.

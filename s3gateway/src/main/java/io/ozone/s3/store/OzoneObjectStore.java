@@ -125,6 +125,11 @@ public final class OzoneObjectStore implements ObjectStore {
         gateway.services();
     }
 
+    /** The gateway's own client. Do not close it. */
+    public OzoneClient client() {
+        return gateway;
+    }
+
     public Mirrors mirrors() {
         return gateway.mirrors(volume);
     }

@@ -82,6 +82,11 @@ final class ShownFields {
             "request",
             "accepted_losses",
             "accepts_source",
+            "reverse",
+            "site",
+            "round",
+            "follower",
+            "portable",
             "endpoint",
             // Block space and groups.
             "id",

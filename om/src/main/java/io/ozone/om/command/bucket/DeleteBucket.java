@@ -3,6 +3,7 @@ package io.ozone.om.command.bucket;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Tx;
+import io.ozone.om.command.snapshot.Followers;
 import io.ozone.om.state.LinkRecords;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
@@ -33,7 +34,7 @@ public final class DeleteBucket {
     private DeleteBucket() {}
 
     public static OmReply apply(Tx tx, Stamp stamp, DeleteBucketCommand command) {
-        Bucket bucket = Namespace.bucketOrLink(tx, command.getVolume(), command.getBucket());
+        Bucket bucket = withoutFollowers(tx, stamp, command);
         checkSnapshots(bucket);
         boolean tree = Directories.areIn(bucket);
         if (bucket.getUsedNamespace() > 0 && (!tree || hasKeys(tx, bucket))) {
@@ -64,6 +65,12 @@ public final class DeleteBucket {
                 -1,
                 -bucket.getSpaceQuota());
         return OmReply.getDefaultInstance();
+    }
+
+    /** A refusal undoes this. */
+    private static Bucket withoutFollowers(Tx tx, Stamp stamp, DeleteBucketCommand command) {
+        Followers.removeAll(tx, stamp, Rows.bucket(command.getVolume(), command.getBucket()));
+        return Namespace.bucketOrLink(tx, command.getVolume(), command.getBucket());
     }
 
     private static void checkSnapshots(Bucket bucket) {

@@ -1,18 +1,18 @@
 package io.ozone.om.command.mirror;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
-import io.ozone.om.command.bucket.CreateBucket;
+import io.ozone.om.command.bucket.CopySettings;
+import io.ozone.om.command.snapshot.Followers;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.raft.state.Stamp;
-import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.ChangeMirrorCommand;
-import io.ozone.wire.om.CreateMirrorCommand;
 import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorPass;
 import io.ozone.wire.om.OmCommand;
@@ -31,6 +31,13 @@ public final class MirrorCommands {
                 .filter(mirror -> mirror.getRemote().equals(command.getName()))
                 .toList();
         if (command.hasRemote()) {
+            if (following.stream()
+                    .anyMatch(mirror -> mirror.getSite() != command.getRemote().getSite())) {
+                throw new Refusal(
+                        ErrorCode.INVALID_STATE,
+                        "Mirrors follow the remote " + command.getName() + ", so it must be added "
+                                + (command.getRemote().getSite() ? "without" : "with") + " --site, as before");
+            }
             tx.put(OmTables.REMOTES, command.getName(), command.getRemote());
             following.forEach(mirror -> store(tx, restarted(mirror)));
         } else if (following.isEmpty()) {
@@ -50,7 +57,7 @@ public final class MirrorCommands {
         all(tx).forEach(mirror -> store(tx, restarted(mirror).setPaused(true)));
     }
 
-    private static List<Mirror> all(Reader rows) {
+    static List<Mirror> all(Reader rows) {
         List<Mirror> all = new ArrayList<>();
         try (Cursor<String, Mirror> mirrors = rows.scan(OmTables.MIRRORS, null, null)) {
             while (mirrors.next()) {
@@ -67,40 +74,10 @@ public final class MirrorCommands {
         return mirror.getRequest().getKind() == MirrorPass.Kind.LAST ? restarted.clearRequest() : restarted;
     }
 
-    /** The bucket is always a new one, because a mirror deletes what its source lacks. */
-    public static OmReply create(Tx tx, Stamp stamp, OmCommand whole) {
-        CreateMirrorCommand command = whole.getCreateMirror();
-        Namespace.remote(tx, command.getRemote());
-        Bucket bucket = CreateBucket.apply(
-                        tx,
-                        stamp,
-                        whole.toBuilder().setCreateBucket(command.getCreate()).build())
-                .getBucket();
-        String row = Rows.bucket(bucket.getVolume(), bucket.getName());
-        tx.put(
-                OmTables.BUCKETS,
-                row,
-                bucket.toBuilder()
-                        .setMirrored(true)
-                        .setIdSuffix(command.getIdSuffix())
-                        .build());
-        return store(
-                tx,
-                Mirror.newBuilder()
-                        .setVolume(bucket.getVolume())
-                        .setBucket(bucket.getName())
-                        .setRemote(command.getRemote())
-                        .setSourceBucket(command.getSourceBucket())
-                        .setBytesPerSecond(command.getBytesPerSecond())
-                        // No gateway can take a later mirror of this name by what it has read of an earlier one.
-                        .setChanges(stamp.index())
-                        .setDue(true));
-    }
-
     public static OmReply change(Tx tx, Stamp stamp, ChangeMirrorCommand command) {
         Mirror.Builder mirror = restarted(require(tx, Rows.bucket(command.getVolume(), command.getBucket())));
         if (command.getForce()) {
-            return promote(tx, mirror);
+            return Promotion.force(tx, stamp, mirror);
         }
         if (command.hasPaused()) {
             mirror.setPaused(command.getPaused());
@@ -112,7 +89,13 @@ public final class MirrorCommands {
             mirror.setRequest(command.getRequest().toBuilder().setNumber(stamp.index()));
         }
         if (command.getAcceptsSource()) {
-            mirror.getStateBuilder().clearSourceCreatedMillis().clearRunning().clearCopied();
+            mirror.getStateBuilder()
+                    .clearSourceCreatedMillis()
+                    .clearRunning()
+                    .clearCopied()
+                    .clearBase()
+                    .clearKnown()
+                    .setAcceptsStranger(true);
         }
         return store(tx, mirror);
     }
@@ -131,12 +114,32 @@ public final class MirrorCommands {
             if (mirror.getRequest().getKind() != MirrorPass.Kind.LAST) {
                 throw new Refusal(ErrorCode.INVALID_STATE, "No administrator has asked to promote " + row);
             }
-            return promote(tx, mirror);
+            return Promotion.afterLastPass(tx, stamp, mirror);
+        }
+        if (command.getEndsRound() && MirrorNames.isOfAllBuckets(mirror)) {
+            mirror.clearWaiting();
+        } else if (command.getEndsRound()) {
+            Followers.keepOwn(tx, stamp, command.getVolume(), command.getBucket());
         }
         if (command.getStep() == ReportMirrorCommand.Step.RELEASE) {
             mirror.clearLease();
         }
         return store(tx, mirror.setState(command.getState()));
+    }
+
+    /** A mirror that has waited is no source any more from here on. */
+    public static OmReply copySettings(Tx tx, Stamp stamp, OmCommand whole) {
+        String row = Rows.bucket(
+                whole.getCopySettings().getVolume(), whole.getCopySettings().getBucket());
+        Mirror mirror = requireLease(tx, row, whole.getMirror().getLease());
+        if (mirror.getWaiting()) {
+            Followers.keepOwn(tx, stamp, mirror.getVolume(), mirror.getBucket());
+            Followers.of(tx, row).keySet().stream()
+                    .filter(id -> !id.equals(Followers.OWN))
+                    .forEach(id -> Followers.release(tx, stamp, row, id, 0));
+        }
+        CopySettings.apply(tx, stamp, whole);
+        return store(tx, mirror.toBuilder().clearWaiting());
     }
 
     static Mirror requireLease(Reader rows, String bucketRow, long lease) {
@@ -156,19 +159,11 @@ public final class MirrorCommands {
                         "Bucket " + bucketRow + " is no mirror; 'ozone mirror status' lists the mirrors"));
     }
 
-    private static OmReply store(Tx tx, Mirror.Builder mirror) {
+    static OmReply store(Tx tx, Mirror.Builder mirror) {
         tx.put(
                 OmTables.MIRRORS,
                 Rows.bucket(mirror.getVolume(), mirror.getBucket()),
                 mirror.setChanges(mirror.getChanges() + 1).build());
-        return OmReply.getDefaultInstance();
-    }
-
-    private static OmReply promote(Tx tx, Mirror.Builder mirror) {
-        String row = Rows.bucket(mirror.getVolume(), mirror.getBucket());
-        Bucket bucket = Namespace.bucket(tx, mirror.getVolume(), mirror.getBucket());
-        tx.put(OmTables.BUCKETS, row, bucket.toBuilder().clearMirrored().build());
-        tx.delete(OmTables.MIRRORS, row);
         return OmReply.getDefaultInstance();
     }
 }

@@ -2,18 +2,24 @@ package io.ozone.om.command.mirror;
 
 import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.snapshot.PortableKeys;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
+import io.ozone.om.site.Portable;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
+import io.ozone.om.tree.Directories;
+import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorWrite;
+import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.SourceVersion;
 import io.ozone.wire.om.Versioning;
 import java.util.Optional;
@@ -26,6 +32,18 @@ import org.jspecify.annotations.Nullable;
  * @param write the default instance = the command is not the copier's
  */
 public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
+    /** The transaction of a command. */
+    public static TreeTx around(Tx stored, Stamp stamp, OmCommand command) {
+        // No path leads to purged rows, and CopySettings checks its lease itself.
+        boolean isExempt = command.hasPurgeDirectories() || command.hasCopySettings();
+        Tx guarded = new MirroredTx(FollowedIdentities.around(stored, command), stamp, command.getMirror());
+        TreeTx tree = new TreeTx(isExempt ? stored : guarded, stamp);
+        if (command.getMirror().getSite()) {
+            tree.leaveDirectories();
+        }
+        return tree;
+    }
+
     @Override
     @SuppressWarnings("unchecked")
     public <K, V> Optional<V> get(Table<K, V> table, K key) {
@@ -44,13 +62,13 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
         V stored = value;
         if (hasVersions(table)) {
             requireWriter((String) key);
-            if (write.hasSource()) {
+            if (write.hasSource() && !Directories.isDirectory((Key) value)) {
                 stored = (V) asAtSource((String) key, OmTables.KEYS.equals(table), (Key) value);
             }
         } else if (OmTables.OPEN_KEYS.equals(table)
                 || OmTables.UPLOADS.equals(table)
                 || OmTables.PARTS.equals(table)
-                || isCopiedSetting(table)) {
+                || isCopiedSetting(table, key)) {
             requireWriter((String) key);
         } else if (OmTables.SNAPSHOT_RESTORES.equals(table)) {
             requireWriter(key + "/");
@@ -60,14 +78,22 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
             stored = (V) changed.toBuilder()
                     .setVersioning(write.hasSource() ? own.getVersioning() : changed.getVersioning())
                     .setNotified(own.getNotified())
+                    .setSpaceQuota(own.getSpaceQuota())
+                    .setNamespaceQuota(own.getNamespaceQuota())
                     .build();
+        } else if (value instanceof Bucket changed && changed.getMirrored() && followsSite((String) key)) {
+            if (!Portable.bucket(changed)
+                    .equals(Portable.bucket(
+                            tx.get(OmTables.BUCKETS, (String) key).orElseThrow()))) {
+                requireWriter(key + "/");
+            }
         }
         tx.put(table, key, stored);
     }
 
     @Override
     public <K, V> void delete(Table<K, V> table, K key) {
-        if (hasVersions(table) || isCopiedSetting(table)) {
+        if (hasVersions(table) || isCopiedSetting(table, key)) {
             requireWriter((String) key);
         } else if (OmTables.BUCKETS.equals(table)) {
             requireWriter(key + "/");
@@ -79,9 +105,14 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
         return write.getLease() != 0;
     }
 
-    /** The owner may change settings too, such as the policy. */
-    private boolean isCopiedSetting(Table<?, ?> table) {
-        return isCopier() && OmTables.BUCKET_CONFIGURATIONS.equals(table);
+    /** The owner of an import may change settings too, such as the policy. A site's next round would undo that. */
+    private boolean isCopiedSetting(Table<?, ?> table, Object row) {
+        return (OmTables.BUCKET_CONFIGURATIONS.equals(table) || OmTables.PREFIXES.equals(table))
+                && (isCopier() || followsSite(Rows.bucketOf((String) row)));
+    }
+
+    private boolean followsSite(String bucketRow) {
+        return tx.get(OmTables.MIRRORS, bucketRow).filter(Mirror::getSite).isPresent();
     }
 
     private static boolean hasVersions(Table<?, ?> table) {
@@ -91,6 +122,10 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
     /** The source's id decides whether the copy is a null version, whatever the bucket's versioning is by now. */
     private Bucket forCopier(Bucket bucket) {
         Bucket.Builder shown = bucket.toBuilder().setNotified(false);
+        if (write.getSite()) {
+            // The source has applied them, and this cluster may keep more copies.
+            shown.clearSpaceQuota().clearNamespaceQuota();
+        }
         if (write.hasSource()) {
             boolean isNull = write.getSource().getVersionId().equals(Versions.NULL_ID);
             if (Versions.areIn(bucket)) {
@@ -140,6 +175,13 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
                         .toList());
         if (!KeyLocks.isNone(source.getLock())) {
             copy.setLock(source.getLock());
+        }
+        if (source.hasRow()) {
+            if (source.getRow().getLength() != key.getLength()
+                    || source.getRow().getDeleteMarker() != key.getDeleteMarker()) {
+                throw new Refusal(ErrorCode.INVALID_ARGUMENT, "The copy has another length than its source");
+            }
+            PortableKeys.withAll(copy, source.getRow()).clearVersionId();
         }
         if (key.getVersion() != 0) {
             String keyRow = isCurrent ? row : Rows.keyOfVersion(row);

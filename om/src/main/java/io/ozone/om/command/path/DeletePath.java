@@ -45,7 +45,7 @@ public final class DeletePath {
         return OmReply.newBuilder().setKey(found.key()).build();
     }
 
-    static void delete(
+    public static void delete(
             Tx tx, Stamp stamp, OmCommand whole, String volume, String bucketName, PathEntry found, boolean recursive) {
         Bucket bucket = Namespace.bucket(tx, volume, bucketName);
         Tx stored = TreeTx.of(tx).stored();

@@ -34,6 +34,14 @@ public final class CreateSnapshot {
     private CreateSnapshot() {}
 
     public static OmReply apply(Tx tx, Stamp stamp, CreateSnapshotCommand command) {
+        return command.hasRound()
+                ? OmReply.newBuilder()
+                        .setRound(Followers.begin(tx, stamp, command))
+                        .build()
+                : OmReply.newBuilder().setSnapshot(take(tx, stamp, command)).build();
+    }
+
+    static SnapshotRow take(Tx tx, Stamp stamp, CreateSnapshotCommand command) {
         Snapshots.requireNoRestore(Namespace.bucket(tx, command.getVolume(), command.getBucket()));
         String bucketRow = Rows.bucket(command.getVolume(), command.getBucket());
         if (!command.getPeriod().isEmpty()) {
@@ -63,7 +71,7 @@ public final class CreateSnapshot {
             SyncedFiles.fileOf(stored, synced.getSessionRow())
                     .ifPresent(file -> saveGrown(stored, stamp, bucket, file, synced.getEnd()));
         }
-        return OmReply.newBuilder().setSnapshot(snapshot).build();
+        return snapshot;
     }
 
     /** Snapshots expire only when newer ones replace them, so neither a wrong clock nor a pause deletes them all. */

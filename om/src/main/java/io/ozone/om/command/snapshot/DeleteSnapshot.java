@@ -18,7 +18,11 @@ public final class DeleteSnapshot {
     public static OmReply apply(Tx tx, Stamp stamp, DeleteSnapshotCommand command) {
         Snapshots.requireNoRestore(Namespace.bucket(tx, command.getVolume(), command.getBucket()));
         String bucketRow = Rows.bucket(command.getVolume(), command.getBucket());
-        delete(tx, stamp, bucketRow, Snapshots.require(tx, bucketRow, command.getSnapshot()), command.getLimit());
+        if (command.getFollower().isEmpty()) {
+            delete(tx, stamp, bucketRow, Snapshots.require(tx, bucketRow, command.getSnapshot()), command.getLimit());
+        } else if (!command.getFollower().equals(Followers.OWN) || !tx.contains(OmTables.MIRRORS, bucketRow)) {
+            Followers.release(tx, stamp, bucketRow, command.getFollower(), command.getLimit());
+        }
         return OmReply.getDefaultInstance();
     }
 

@@ -34,8 +34,7 @@ import java.util.Optional;
 
 /** Begins a restore: takes a snapshot of the present state, stops writes, and replies with that snapshot. */
 public final class RestoreSnapshot {
-    private static final DateTimeFormatter NAME =
-            DateTimeFormatter.ofPattern("'before-restore-'yyyyMMdd-HHmmss.SSS", Locale.ROOT);
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT);
     private static final LocalDateTime EPOCH = LocalDate.EPOCH.atStartOfDay();
 
     private RestoreSnapshot() {}
@@ -43,22 +42,16 @@ public final class RestoreSnapshot {
     public static OmReply apply(Tx tx, Stamp stamp, RestoreSnapshotCommand command) {
         Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
         String bucketRow = Rows.bucket(command.getVolume(), command.getBucket());
-        Tx stored = TreeTx.of(tx).stored();
         Snapshots.requireNoRestore(bucket);
         long snapshot = Snapshots.require(tx, bucketRow, command.getSnapshot()).getNumber();
-        RestoreWalk.of(stored, bucket, snapshot, command.getScope()).check();
-        if (Directories.areIn(bucket)) {
-            endSyncedSessions(tx, stamp, bucketRow);
-        }
-        OmReply before = CreateSnapshot.apply(
-                tx,
-                stamp,
-                CreateSnapshotCommand.newBuilder()
-                        .setVolume(command.getVolume())
-                        .setBucket(command.getBucket())
-                        .setSnapshot(NAME.format(EPOCH.plus(stamp.timeMillis(), ChronoUnit.MILLIS)))
-                        .build());
-        Bucket.Builder restoring = Namespace.bucket(tx, command.getVolume(), command.getBucket()).toBuilder();
+        return begin(tx, stamp, bucket, snapshot, command.getScope());
+    }
+
+    public static OmReply begin(Tx tx, Stamp stamp, Bucket bucket, long snapshot, String scope) {
+        String bucketRow = Rows.bucket(bucket.getVolume(), bucket.getName());
+        RestoreWalk.of(TreeTx.of(tx).stored(), bucket, snapshot, scope).check();
+        OmReply before = keepPresent(tx, stamp, bucket, "restore");
+        Bucket.Builder restoring = Namespace.bucket(tx, bucket.getVolume(), bucket.getName()).toBuilder();
         restoring.setSharesBlocks(true).getSnapshotsBuilder().setBeforeRestore(stamp.index());
         tx.put(OmTables.BUCKETS, bucketRow, restoring.build());
         tx.put(
@@ -66,9 +59,25 @@ public final class RestoreSnapshot {
                 bucketRow,
                 SnapshotRestore.newBuilder()
                         .setSnapshot(snapshot)
-                        .setScope(command.getScope())
+                        .setScope(scope)
                         .build());
         return before;
+    }
+
+    /** Takes the snapshot {@code before-EVENT-TIME} of a bucket whose keys are about to be replaced. */
+    public static OmReply keepPresent(Tx tx, Stamp stamp, Bucket bucket, String event) {
+        if (Directories.areIn(bucket)) {
+            endSyncedSessions(tx, stamp, Rows.bucket(bucket.getVolume(), bucket.getName()));
+        }
+        String time = NAME.format(EPOCH.plus(stamp.timeMillis(), ChronoUnit.MILLIS));
+        return CreateSnapshot.apply(
+                tx,
+                stamp,
+                CreateSnapshotCommand.newBuilder()
+                        .setVolume(bucket.getVolume())
+                        .setBucket(bucket.getName())
+                        .setSnapshot("before-" + event + "-" + time)
+                        .build());
     }
 
     /**
@@ -90,8 +99,8 @@ public final class RestoreSnapshot {
             if (file.isPresent()) {
                 throw new Refusal(
                         ErrorCode.INVALID_BUCKET_STATE,
-                        "File " + bucketRow + "/" + file.get().path() + " is being written, so no snapshot can be"
-                                + " restored in its bucket. Stop the writer, or take the file from it with 'ozone admin"
+                        "File " + bucketRow + "/" + file.get().path() + " is being written, so the keys of its"
+                                + " bucket can't be replaced. Stop the writer, or take the file from it with 'ozone admin"
                                 + " om lease recover'");
             }
             AbortKey.end(tx, stamp, session, Block.getDefaultInstance());

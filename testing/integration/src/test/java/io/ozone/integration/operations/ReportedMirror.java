@@ -5,6 +5,7 @@ import io.ozone.client.Mirrors;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.wire.om.ChangeMirrorCommand;
+import io.ozone.wire.om.CreateMirrorCommand;
 import io.ozone.wire.om.MirrorState;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.ReportMirrorCommand;
@@ -27,7 +28,8 @@ final class ReportedMirror implements AutoCloseable {
                 .setSecret("unused")
                 .build());
         S3Volume.withVolume(client, "s3v", note -> {}, () -> {
-            mirrors.create("old", bucket, bucket, "", null, 0);
+            mirrors.create(
+                    bucket, CreateMirrorCommand.newBuilder().setRemote("old").setSourceBucket(bucket));
             return bucket;
         });
     }

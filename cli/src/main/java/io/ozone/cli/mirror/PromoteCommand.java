@@ -1,0 +1,151 @@
+package io.ozone.cli.mirror;
+
+import com.google.common.base.Strings;
+import io.ozone.client.Mirrors;
+import io.ozone.server.console.Ages;
+import io.ozone.wire.om.ChangeMirrorCommand;
+import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.MirrorPass;
+import io.ozone.wire.om.MirrorRequest;
+import io.ozone.wire.om.MirrorState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Makes mirrors ordinary buckets. */
+@Command(
+        description = {
+            "Copy the rest, also changed tags and locks, and then make the mirror an ordinary"
+                    + " bucket. Stop the writes to the source first.",
+            "The bucket stays a mirror, and the exit code is 1, if keys or settings can't be copied."
+        },
+        footerHeading = MirrorAction.EXAMPLES,
+        footer = {
+            "  ozone mirror promote photos",
+            "  ozone mirror promote photos --accept-losses 3f9a12c0",
+            "  ozone mirror promote --all main --force"
+        })
+final class PromoteCommand extends RequestCommand {
+    @Option(
+            names = "--accept-losses",
+            paramLabel = "CODE",
+            description = "Promote without the keys and settings that are not copied. The status shows their code.")
+    private String acceptedLosses = "";
+
+    @Option(
+            names = "--force",
+            description = "Promote at once, without the source. The mirror of a site returns to its last whole round."
+                    + " Any other keeps what it has.")
+    private boolean force;
+
+    private final List<Outcome> outcomes = new ArrayList<>();
+
+    @Override
+    void run(Mirrors mirrors) throws InterruptedException {
+        List<String> names = selection.names(mirrors);
+        if (force) {
+            // The row for all buckets ends first, so the second list has the mirrors that it has created meanwhile.
+            force(mirrors, names.getFirst());
+            for (String name : selection.isAll() ? selection.remaining(mirrors) : List.<String>of()) {
+                force(mirrors, name);
+            }
+        } else {
+            promote(mirrors, names);
+        }
+        show(selection.isAll(), outcomes);
+    }
+
+    /** The row for all buckets comes last. Its last pass can find further buckets, and then waits for these. */
+    private void promote(Mirrors mirrors, List<String> names) throws InterruptedException {
+        MirrorRequest.Builder request =
+                MirrorRequest.newBuilder().setKind(MirrorPass.Kind.LAST).setAcceptedLosses(acceptedLosses);
+        List<String> buckets =
+                names.stream().filter(name -> !Selection.isOfAllBuckets(name)).toList();
+        ask(mirrors, buckets, request);
+        for (String name : buckets) {
+            report(name, awaitAnswer(mirrors, name, request));
+        }
+        if (!succeeded || buckets.size() == names.size()) {
+            return;
+        }
+        ask(mirrors, names.subList(0, 1), request);
+        Optional<MirrorState> refused = awaitAnswer(mirrors, names.getFirst(), request);
+        List<String> remaining = selection.isAll() ? selection.remaining(mirrors) : List.of();
+        if (refused.isPresent() && remaining.size() > 1) {
+            promote(mirrors, remaining);
+        } else {
+            report(names.getFirst(), refused);
+        }
+    }
+
+    private void force(Mirrors mirrors, String name) {
+        Mirror last = require(mirrors, name);
+        String undone = mirrors.change(name, ChangeMirrorCommand.newBuilder().setForce(true));
+        // An earlier reading is never too optimistic.
+        Optional<Instant> asOf = Optional.of(last.getState())
+                .filter(MirrorState::hasCopied)
+                .map(state -> Instant.ofEpochMilli(state.getCopied().getBegunMillis()));
+        List<String> lines = new ArrayList<>();
+        lines.add(promoted(name)
+                + (last.getWaiting()
+                        ? " It has all that it had before."
+                        : asOf.map(time -> " It may lack the source's changes since %s, %s ago."
+                                        .formatted(time, Ages.of(Duration.between(time, Instant.now()))))
+                                .orElse(" It may lack any of the source's keys.")));
+        if (!undone.isEmpty()) {
+            lines.add("  Snapshot " + undone + " keeps the part of a later round that had arrived.");
+        } else if (last.getSite() && last.getState().hasRunning() && asOf.isPresent()) {
+            lines.add("  If it has object lock, it also has a part of a later round.");
+        }
+        if (last.getState().getCopied().getFindingCount() > 0) {
+            lines.add("  These were not copied:");
+            lines.addAll(MirrorText.findings(last.getState().getCopied()));
+        }
+        Map<String, @Nullable Object> fields = fields(name, true);
+        fields.put("completeAsOf", asOf.orElse(null));
+        fields.put("snapshot", Strings.emptyToNull(undone));
+        fields.putAll(MirrorText.findingFields(last.getState().getCopied()));
+        outcomes.add(new Outcome(MirrorText.printable(lines), fields));
+    }
+
+    private static String promoted(String name) {
+        return Selection.isOfAllBuckets(name)
+                ? "This cluster no longer follows " + name.substring(0, name.lastIndexOf(':')) + "."
+                : "Bucket " + name + " is promoted, and takes writes.";
+    }
+
+    private void report(String name, Optional<MirrorState> refused) {
+        Map<String, @Nullable Object> fields = fields(name, refused.isEmpty());
+        if (refused.isEmpty()) {
+            outcomes.add(new Outcome(promoted(name), fields));
+            return;
+        }
+        succeeded = false;
+        MirrorState state = refused.get();
+        String failure = state.getAnswered().getFailure();
+        List<String> lines = new ArrayList<>();
+        if (failure.isEmpty()) {
+            lines.add(name + " is still a mirror.");
+            lines.addAll(MirrorText.losses(name, state, state.getAnswered()));
+        } else {
+            lines.add("%s is still a mirror, and the promotion is cancelled: %s".formatted(name, failure));
+        }
+        fields.put("failure", Strings.emptyToNull(failure));
+        fields.putAll(MirrorText.lossFields(state, state.getAnswered()));
+        outcomes.add(new Outcome(MirrorText.printable(lines), fields));
+    }
+
+    private static Map<String, @Nullable Object> fields(String name, boolean promoted) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("bucket", name);
+        fields.put("promoted", promoted);
+        return fields;
+    }
+}

@@ -1,0 +1,56 @@
+package io.ozone.om.query;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Reader;
+import io.ozone.om.command.snapshot.Followers;
+import io.ozone.om.site.Portable;
+import io.ozone.om.site.RowListing;
+import io.ozone.om.snapshot.SnapshotReader;
+import io.ozone.om.snapshot.Snapshots;
+import io.ozone.om.state.Namespace;
+import io.ozone.om.state.Refusal;
+import io.ozone.om.state.RememberedRows;
+import io.ozone.om.state.Rows;
+import io.ozone.om.tree.TreeReader;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.BucketSettings;
+import io.ozone.wire.om.GetSettingsQuery;
+import io.ozone.wire.om.ListRowsQuery;
+import io.ozone.wire.om.LookupKeyQuery;
+import io.ozone.wire.om.OmAnswer;
+import io.ozone.wire.om.OmQuery;
+import org.jspecify.annotations.NullMarked;
+
+/** What gateways read to follow another site, and to serve one. */
+@NullMarked
+final class SiteQueries {
+    private SiteQueries() {}
+
+    static OmAnswer rows(Reader reader, ListRowsQuery query) {
+        return OmAnswer.newBuilder()
+                .setRows(RowListing.page(((TreeReader) reader).stored(), query))
+                .build();
+    }
+
+    static OmAnswer settings(Reader reader, GetSettingsQuery query) {
+        Bucket bucket = Namespace.bucket(reader, query.getVolume(), query.getBucket());
+        return OmAnswer.newBuilder()
+                .setSettings(BucketSettings.newBuilder()
+                        .setSettings(Portable.settings(reader, bucket))
+                        .setIdSuffix(bucket.getIdSuffix())
+                        .addAllFollowers(Followers.of(reader, Rows.bucket(query.getVolume(), query.getBucket()))
+                                .keySet()))
+                .build();
+    }
+
+    /** The rows from which a lookup in a hidden snapshot is answered. */
+    static Reader hidden(Reader stored, OmQuery query) {
+        if (!query.getCaller().getGateway() || !query.hasLookupKey()) {
+            throw new Refusal(ErrorCode.PERMISSION_DENIED, "Only an S3 gateway looks keys up in a hidden snapshot");
+        }
+        LookupKeyQuery lookup = query.getLookupKey();
+        long snapshot = query.getMirror().getSnapshot();
+        Snapshots.requireHidden(stored, Rows.bucket(lookup.getVolume(), lookup.getBucket()), snapshot);
+        return new RememberedRows(new SnapshotReader(stored, snapshot));
+    }
+}

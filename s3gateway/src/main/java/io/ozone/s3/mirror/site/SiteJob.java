@@ -1,0 +1,291 @@
+package io.ozone.s3.mirror.site;
+
+import io.ozone.client.OzoneClient;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.time.Clock;
+import io.ozone.s3.mirror.Failures;
+import io.ozone.s3.mirror.MirrorLease;
+import io.ozone.s3.mirror.PassRun;
+import io.ozone.wire.om.BeginRound;
+import io.ozone.wire.om.BegunRound;
+import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.BucketSettings;
+import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.MirrorFinding;
+import io.ozone.wire.om.MirrorPass;
+import io.ozone.wire.om.MirrorPass.Kind;
+import io.ozone.wire.om.MirrorState;
+import io.ozone.wire.om.PortableSettings;
+import io.ozone.wire.om.ReportMirrorCommand;
+import io.ozone.wire.om.SiteReply;
+import io.ozone.wire.om.SiteRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the next round of a mirror that follows another Ozone cluster. A round makes the mirror equal to a hidden
+ * snapshot of its source, by copying the names that have changed since the <i>base</i>, or by comparing all names.
+ *
+ * <p>A round is recorded before its first change, and is then never given up. A key that a half-done round has changed
+ * may be in no later diff, so the loss of a round's snapshot costs the base too.
+ *
+ * <p>A verification takes turns with the rounds. After each round it compares further names with that round's
+ * snapshot, so it holds no snapshot of its own, and adds little to the lag.
+ */
+public final class SiteJob {
+    private static final Logger LOG = LoggerFactory.getLogger(SiteJob.class);
+
+    static final String ACCEPT_SOURCE = "'ozone mirror resume --accept-source' follows it, and deletes what it lacks";
+
+    private static final Duration VERIFICATIONS = Duration.ofDays(7);
+    private static final Duration TURN = Duration.ofSeconds(5);
+
+    /**
+     * @param gateway the gateway's own client
+     * @param pieceBytes a longer version resumes at its next piece
+     */
+    public record Means(OzoneClient gateway, DataKeys keys, Clock clock, long pieceBytes) {}
+
+    private final Means means;
+    private final MirrorLease lease;
+    private final SiteSource source;
+    private final SiteTarget target;
+    private final Executor workers;
+
+    public SiteJob(Means means, MirrorLease lease, Function<SiteRequest, SiteReply> calls, Executor workers) {
+        Mirror mirror = lease.mirror();
+        this.means = means;
+        this.lease = lease;
+        this.source = new SiteSource(calls, mirror.getSourceBucket());
+        this.target = new SiteTarget(means.gateway(), mirror.getVolume(), mirror.getBucket(), lease.number());
+        this.workers = workers;
+    }
+
+    public void run() throws InterruptedException {
+        try {
+            if (lease.state().hasRunning()) {
+                finishRound();
+            }
+            if (lease.isAskedFor(Kind.LAST)) {
+                promote();
+                return;
+            }
+            do {
+                beginRound(Kind.COPY);
+                finishRound();
+                continueVerification();
+            } while (lease.request() != 0);
+        } catch (SiteSource.RoundLost e) {
+            lease.leavePass(state -> state.clearRunning().clearBase());
+            throw e;
+        }
+    }
+
+    private void promote() throws InterruptedException {
+        if (!beginRound(Kind.LAST).getFrozen()) {
+            lease.change(state -> state.addLostSettings(
+                    "later writes: the source still takes them. 'ozone mirror create --reverse' there stops them"));
+        }
+        MirrorPass last = finishRound().toBuilder().setRequest(lease.request()).build();
+        if (!lease.mayPromote(last)) {
+            lease.change(state -> state.setAnswered(last));
+            return;
+        }
+        String follower = target.portable().settings().getIdSuffix();
+        target.abortUploads();
+        lease.promote();
+        try {
+            source.release(follower);
+        } catch (RuntimeException e) {
+            LOG.info("The source of {} drops its snapshots later: {}", lease.name(), Failures.describe(e));
+        }
+    }
+
+    private BegunRound beginRound(Kind purpose) {
+        MirrorState before = lease.state();
+        MirrorPass.Builder pass = lease.newPass(before.hasLatest() || purpose == Kind.LAST ? Kind.COPY : Kind.SURVEY);
+        BucketSettings own = target.portable().settings();
+        BegunRound round = source.begin(BeginRound.newBuilder()
+                .setFollower(own.getIdSuffix())
+                .setBase(before.getBase())
+                .setKnown(before.getKnown()));
+        // These are read after the snapshot, so the bucket's versioning fits all its rows.
+        BucketSettings wanted = source.settings();
+        boolean endsWait = lease.mirror().getWaiting() && before.getKnown() == 0;
+        if (endsWait) {
+            requireSuccessor(round, own, wanted, before);
+        }
+        List<String> lost = endsWait || !own.getSettings().equals(wanted.getSettings())
+                ? copySettings(wanted.getSettings())
+                : List.of();
+        lease.change(state -> state.clearObstacle()
+                .clearAcceptsStranger()
+                .clearLostSettings()
+                .addAllLostSettings(lost)
+                .setKnown(round.getSnapshot())
+                .setBase(round.getHasBase() ? before.getBase() : 0)
+                .setRunning(pass.setSnapshot(round.getSnapshot())));
+        lease.report(ReportMirrorCommand.newBuilder());
+        return round;
+    }
+
+    /** A reverse mirror replaces the keys of a bucket that was in use. */
+    private static void requireSuccessor(
+            BegunRound round, BucketSettings own, BucketSettings wanted, MirrorState state) {
+        if (round.getFrozen()) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "Each site waits for the other. Run 'ozone mirror promote --force' at the one whose keys count");
+        }
+        if (!own.getFollowersList().contains(wanted.getIdSuffix()) && !state.getAcceptsStranger()) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "The source has never been a mirror of this bucket, so it may be another one. %s", ACCEPT_SOURCE);
+        }
+    }
+
+    /** Returns what this cluster can't keep. */
+    private List<String> copySettings(PortableSettings wanted) {
+        target.portable().copySettings(wanted);
+        PortableSettings kept = target.portable().settings().getSettings();
+        List<String> lost = new ArrayList<>();
+        if (!kept.getConfigurationsList().containsAll(wanted.getConfigurationsList())) {
+            lost.add("notifications: the OMs of this cluster lack one of their targets");
+        }
+        if (kept.getBucket().getObjectLock() && !wanted.getBucket().getObjectLock()) {
+            lost.add("object lock: only this bucket has it, and it can't be turned off");
+        }
+        return lost;
+    }
+
+    private MirrorPass finishRound() throws InterruptedException {
+        MirrorState state = lease.state();
+        MirrorPass begun = state.getRunning();
+        if (begun.getKind() == Kind.SURVEY) {
+            survey(begun);
+            return finishRound();
+        }
+        long snapshot = begun.getSnapshot();
+        boolean hasDirectories =
+                target.portable().settings().getSettings().getBucket().getLayout()
+                        == BucketLayout.FILE_SYSTEM_OPTIMIZED;
+        PassRun pass = lease.continuePass(begun, MirrorState.Builder::setRunning);
+        RowWalk names =
+                new RowWalk(pass, new RowSync(target, copies(snapshot), hasDirectories, means.clock()), workers);
+        RowPages changes = listSource(begun, snapshot, state.getBase());
+        lease.change(MirrorState.Builder::clearObstacle);
+        names.walk(changes, state.getBase() == 0 ? listMirror(begun) : Optional.empty(), () -> false);
+        String end = pass.finish().getPosition();
+        for (String name : state.getBase() == 0 ? List.<String>of() : state.getRetriesList()) {
+            if (pass.progress().getFindingsList().stream()
+                    .noneMatch(one -> one.getKey().equals(name))) {
+                names.add(new RowStep.Name(name, RowPages.find(source::rows, snapshot, name), Optional.empty()), end);
+            }
+        }
+        MirrorPass done = pass.finish();
+        lease.leavePass(next -> {
+            if (next.getBase() == 0) {
+                next.setLatest(done.toBuilder().clearFindings());
+            }
+            retry(next.clearRunning().clearRetries().setCopied(done).setBase(snapshot), done);
+        });
+        lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true));
+        return done;
+    }
+
+    /** Counts the source once, for the time left. */
+    private void survey(MirrorPass begun) throws InterruptedException {
+        PassRun pass = lease.continuePass(begun, MirrorState.Builder::setRunning);
+        new RowWalk(pass, RowStep.NONE, workers)
+                .walk(listSource(begun, begun.getSnapshot(), 0), Optional.empty(), () -> false);
+        MirrorPass counted = pass.finish();
+        lease.leavePass(state -> state.setLatest(counted)
+                .setRunning(MirrorPass.newBuilder()
+                        .setBegunMillis(begun.getBegunMillis())
+                        .setSnapshot(begun.getSnapshot())));
+    }
+
+    /** The next round copies the keys of the findings. If they are too many, it compares all keys. */
+    private static void retry(MirrorState.Builder state, MirrorPass pass) {
+        if (!PassRun.namesAllKeys(pass)) {
+            state.clearBase();
+            return;
+        }
+        Set<String> names = new TreeSet<>(RowPages.ORDER);
+        names.addAll(state.getRetriesList());
+        pass.getFindingsList().stream()
+                .map(MirrorFinding::getKey)
+                .filter(name -> !name.isEmpty())
+                .forEach(names::add);
+        state.clearRetries().addAllRetries(names);
+    }
+
+    private void continueVerification() throws InterruptedException {
+        MirrorState state = lease.state();
+        MirrorPass begun = chooseVerification(state).orElse(null);
+        if (begun == null) {
+            return;
+        }
+        long snapshot = state.getKnown();
+        PassRun pass = lease.continuePass(begun, MirrorState.Builder::setVerifying);
+        RowStep step = new RowComparison(target, copies(snapshot), means.keys(), begun.getKind() == Kind.VERIFY_BYTES);
+        long endNanos = means.clock().nanos() + TURN.toNanos();
+        boolean hasEnded = new RowWalk(pass, step, workers)
+                .walk(
+                        listSource(begun, snapshot, 0),
+                        listMirror(begun),
+                        () -> means.clock().nanos() - endNanos >= 0);
+        pass.finish();
+        if (hasEnded) {
+            state.getLostSettingsList()
+                    .forEach(lost -> pass.addFinding(
+                            MirrorFinding.newBuilder().setReason(lost).build()));
+        }
+        MirrorPass done = pass.progress();
+        lease.leavePass(next -> {
+            if (hasEnded) {
+                retry(next.clearVerifying().setAnswered(done), done);
+                next.setLatest(done.toBuilder().clearFindings());
+            }
+        });
+    }
+
+    private Optional<MirrorPass> chooseVerification(MirrorState state) {
+        long request = lease.request();
+        if (state.hasVerifying()
+                && state.getVerifying().getRequest()
+                        >= Math.max(request, state.getAnswered().getRequest())) {
+            return Optional.of(state.getVerifying());
+        }
+        if (request != 0) {
+            return Optional.of(lease.newPass(lease.mirror().getRequest().getKind())
+                    .setRequest(request)
+                    .build());
+        }
+        boolean isDue = means.clock().millis() - state.getAnswered().getBegunMillis() > VERIFICATIONS.toMillis();
+        return Optional.of(lease.newPass(Kind.VERIFY)
+                        .setRequest(state.getAnswered().getRequest())
+                        .build())
+                .filter(any -> isDue);
+    }
+
+    private RowPages listSource(MirrorPass begun, long snapshot, long since) {
+        return new RowPages(
+                source::rows,
+                RowPages.behind(begun.getPosition()).setSnapshot(snapshot).setSince(since));
+    }
+
+    private Optional<RowPages> listMirror(MirrorPass begun) {
+        return Optional.of(new RowPages(target.portable()::rows, RowPages.behind(begun.getPosition())));
+    }
+
+    private RowCopy copies(long snapshot) {
+        return new RowCopy(source, snapshot, target, means.keys(), lease.pace(), means.pieceBytes());
+    }
+}

@@ -1,0 +1,79 @@
+package io.ozone.s3.mirror.site;
+
+import io.ozone.client.BucketInfo;
+import io.ozone.client.Mirrors;
+import io.ozone.client.OzoneClient;
+import io.ozone.client.Page;
+import io.ozone.client.VolumeInfo;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.snapshot.MirrorNames;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.Remote;
+import io.ozone.wire.om.SiteBuckets;
+import io.ozone.wire.om.Volume;
+import java.util.List;
+
+/** Lists the volumes and buckets of this cluster for a site that follows them all. */
+record SourceBuckets(OzoneClient gateway, String s3Volume) {
+    private static final int PAGE_ROWS = 500;
+
+    /** @param position a volume, a slash, and the last bucket of that volume; empty = the start */
+    SiteBuckets after(String position) {
+        SiteBuckets.Builder page =
+                SiteBuckets.newBuilder().setS3Volume(s3Volume).setFrozen(isFrozen());
+        String volume = position.substring(0, Math.max(0, position.indexOf('/')));
+        if (!volume.isEmpty()) {
+            addBuckets(page, volume, Mirrors.bucketOf(position));
+        }
+        Page<VolumeInfo> volumes = gateway.listVolumes("", "", volume, 0);
+        for (VolumeInfo next : volumes.items()) {
+            if (!page.getNext().isEmpty()) {
+                break;
+            }
+            page.addVolumes(Volume.newBuilder()
+                    .setName(next.name())
+                    .setOwner(next.owner())
+                    .addAllAcls(gateway.volumeAcl(next.name()).get().getAclsList()));
+            boolean isLast = page.getVolumesCount() + page.getBucketsCount() >= PAGE_ROWS
+                    || (volumes.truncated() && next.equals(volumes.items().getLast()));
+            if (isLast) {
+                page.setNext(next.name() + "/");
+            } else {
+                addBuckets(page, next.name(), "");
+            }
+        }
+        return page.build();
+    }
+
+    private void addBuckets(SiteBuckets.Builder page, String volume, String after) {
+        Page<BucketInfo> buckets = gateway.listBuckets(volume, "", after, PAGE_ROWS);
+        for (BucketInfo one : buckets.items()) {
+            Bucket.Builder bucket = page.addBucketsBuilder()
+                    .setVolume(volume)
+                    .setName(one.name())
+                    .setOwner(one.owner());
+            if (one.isLink()) {
+                String[] names = one.source().split("/", 2);
+                bucket.getSourceBuilder().setVolume(names[0]).setBucket(names[1]);
+            }
+        }
+        if (buckets.truncated()) {
+            page.setNext(volume + "/" + buckets.items().getLast().name());
+        }
+    }
+
+    /** A cluster that follows another is behind it, so it must not be followed back. */
+    private boolean isFrozen() {
+        Mirrors mirrors = gateway.mirrors(s3Volume);
+        List<Mirror> following = mirrors.remotes().stream()
+                .filter(Remote::getSite)
+                .flatMap(remote -> mirrors.find(MirrorNames.ofAllBuckets(remote.getName())).stream())
+                .toList();
+        if (!following.stream().allMatch(Mirror::getWaiting)) {
+            throw ErrorCode.INVALID_BUCKET_STATE.failure(
+                    "The cluster follows a site itself, and can be followed after its promotion");
+        }
+        return !following.isEmpty();
+    }
+}

@@ -1,0 +1,58 @@
+package io.ozone.integration.mirror;
+
+import static org.awaitility.Awaitility.await;
+
+import io.ozone.client.Mirrors;
+import io.ozone.client.OzoneBucket;
+import io.ozone.client.OzoneClient;
+import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.signin.ClientCredentials;
+import io.ozone.common.tls.Credentials;
+import io.ozone.common.tls.Pem;
+import io.ozone.common.tls.Role;
+import io.ozone.common.tls.Trust;
+import io.ozone.wire.om.Key;
+import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.MirrorWrite;
+import io.ozone.wire.om.ReportMirrorCommand;
+import io.ozone.wire.om.ReportMirrorCommand.Step;
+import java.nio.file.Files;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** Changes a mirror as a faulty gateway would: with its lease, and unknown to its source. */
+final class Planting {
+    private static final long LEASE = 7;
+
+    private Planting() {}
+
+    /** @param change gets the bucket, and for a row the bucket whose next version becomes a copy of that row */
+    static void inMirror(
+            EmbeddedCluster cluster, String bucket, BiConsumer<OzoneBucket, Function<Key, OzoneBucket>> change)
+            throws Exception {
+        Pem own = Pem.parse(
+                Files.readString(ClientCredentials.file(cluster.directory().resolve("s3g"), Role.S3_GATEWAY)));
+        try (OzoneClient client = OzoneClient.connect(cluster.clientSettings(), new Credentials(own, Trust.of(own)))) {
+            OzoneClient gateway = client.asGateway();
+            Mirrors mirrors = gateway.mirrors("s3v");
+            Mirror[] taken = new Mirror[1];
+            await().ignoreExceptions().until(() -> {
+                taken[0] =
+                        mirrors.find(bucket).filter(one -> one.getLease() == 0).orElseThrow();
+                mirrors.report(bucket, report(Step.TAKE).setChanges(taken[0].getChanges()));
+                return true;
+            });
+            MirrorWrite write = MirrorWrite.newBuilder().setLease(LEASE).build();
+            change.accept(gateway.mirroring(write).bucket("s3v", bucket), row -> {
+                MirrorWrite.Builder copy = write.toBuilder();
+                copy.getSourceBuilder().setVersionId(row.getVersionId()).setRow(row);
+                return gateway.mirroring(copy.build()).bucket("s3v", bucket);
+            });
+            mirrors.report(bucket, report(Step.RELEASE).setState(taken[0].getState()));
+        }
+    }
+
+    private static ReportMirrorCommand.Builder report(Step step) {
+        return ReportMirrorCommand.newBuilder().setStep(step).setLease(LEASE);
+    }
+}
