@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Divides the fields of a key's row into those that a second site copies, and those that each cluster has its own of. */
+/** The fields of a key's row that a second site copies. Each cluster has its own values of the others. */
 @NullMarked
 public final class PortableKeys {
     /** These tell the content. A copy gets them with its bytes. */

@@ -51,8 +51,11 @@ final class LinkCheck {
                 command.getCreateBucket().toBuilder().clearTarget();
         create.setByAdministrator(hasAllRightsIn(creator, create.getVolume()));
         if (create.hasSource()) {
-            create.setTarget(target(creator, create.getSource()));
-            if (options.hasAcls() && !creator.isAdministrator()) {
+            // A gateway creates links by itself only as copies of those that another site has checked.
+            boolean isCopy =
+                    command.getCaller().getGateway() && command.getCaller().getOwn();
+            create.setTarget(target(creator, create.getSource(), isCopy));
+            if (options.hasAcls() && !creator.isAdministrator() && !isCopy) {
                 requireGrantable(creator, create.build());
             }
         }
@@ -84,14 +87,14 @@ final class LinkCheck {
         }
     }
 
-    private LinkTarget target(Actor creator, BucketName source) {
+    private LinkTarget target(Actor creator, BucketName source, boolean isGranted) {
         BucketName name = endOf(source);
         Bucket bucket = rows.get(OmTables.BUCKETS, Rows.bucket(name.getVolume(), name.getBucket()))
                 .orElse(null);
         LinkTarget.Builder target = LinkTarget.newBuilder().setName(name);
         if (bucket == null) {
             target.getRecordBuilder().setOwner(creator.name()).setEarly(hasAllRightsIn(creator, name.getVolume()));
-        } else if (!bucket.hasSource() && mayExpose(creator, bucket)) {
+        } else if (!bucket.hasSource() && (isGranted || mayExpose(creator, bucket))) {
             target.setBucketId(bucket.getObjectId()).getRecordBuilder().setOwner(bucket.getOwner());
         }
         return target.build();
@@ -158,7 +161,7 @@ final class LinkCheck {
 
     /** May wait for the groups of a user. */
     LinkTarget targetOfEarlier(Bucket named) {
-        LinkTarget target = target(creatorOf(named), named.getSource());
+        LinkTarget target = target(creatorOf(named), named.getSource(), false);
         Bucket end = rows.get(
                         OmTables.BUCKETS,
                         Rows.bucket(

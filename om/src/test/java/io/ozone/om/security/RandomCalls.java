@@ -145,6 +145,10 @@ final class RandomCalls {
                 default ->
                     field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN ? (Object) random.nextBoolean() : null;
             };
+            if (value instanceof String && field.getJavaType() == FieldDescriptor.JavaType.LONG) {
+                // Hidden snapshots have only numbers.
+                value = (long) random.nextInt(100);
+            }
             if (value != null && field.isRepeated()) {
                 message.addRepeatedField(field, value);
             } else if (value != null) {

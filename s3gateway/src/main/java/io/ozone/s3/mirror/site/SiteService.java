@@ -38,8 +38,10 @@ public record SiteService(OzoneClient gateway, String s3Volume, DataKeys keys) {
                 case SETTINGS -> reply.setSettings(bucket.settings());
                 case ROWS -> reply.setRows(bucket.rows(request.getRows()));
                 case READ -> read(volume, request.getBucket(), request.getRead(), reply);
-                case BUCKETS_AFTER ->
-                    reply.setBuckets(new SourceBuckets(gateway, s3Volume).after(request.getBucketsAfter()));
+                case BUCKETS_AFTER -> {
+                    BucketListing all = new BucketListing(gateway, s3Volume);
+                    reply.getBucketsBuilder().setFrozen(all.isFrozen()).mergeFrom(all.after(request.getBucketsAfter()));
+                }
                 case IDENTITIES_AFTER ->
                     reply.setIdentities(IdentityUnits.page(gateway.identities(), request.getIdentitiesAfter()));
                 case SECRET_OF -> reply.setSecret(gateway.mirrors(s3Volume).secretOf(request.getSecretOf()));

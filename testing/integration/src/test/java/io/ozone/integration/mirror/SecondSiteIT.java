@@ -206,9 +206,9 @@ final class SecondSiteIT {
                         .err())
                 .contains("site is not allowed ozone:MirrorBuckets");
         main.run("iam policy attach AdministratorAccess --user site");
-        eventually(() -> standby.run("mirror verify --all main --bytes"));
+        eventually(this::assertEqualSites);
 
-        assertEqualSites();
+        standby.run("mirror verify --all main --bytes");
         assertThat(standby.get("files", "a/two")).isEqualTo("2");
         assertThat(getAsAlice(standby, ALICE_SECRET)).isEqualTo("a b+c");
         assertThat(standby.s3
@@ -246,8 +246,12 @@ final class SecondSiteIT {
         files(main).setModified("a/two", 1_000_000);
         main.client.setS3Secret("alice", "new-" + ALICE_SECRET, "", Duration.ofDays(1));
 
+        main.run("sh bucket delete /s3v/files");
+
         eventually(this::assertEqualSites);
 
+        eventually(() -> assertThat(standby.attempt("sh bucket info /s3v/files").exitCode())
+                .isNotZero());
         assertThat(objectId(standby, "large")).isEqualTo(largeId);
         eventually(() -> assertThat(getAsAlice(standby, "new-" + ALICE_SECRET)).isEqualTo("a b+c"));
         assertThat(getAsAlice(standby, ALICE_SECRET)).isEqualTo("a b+c");

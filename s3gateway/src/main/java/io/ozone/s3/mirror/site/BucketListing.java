@@ -6,6 +6,7 @@ import io.ozone.client.OzoneClient;
 import io.ozone.client.Page;
 import io.ozone.client.VolumeInfo;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Mirror;
@@ -13,15 +14,18 @@ import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.SiteBuckets;
 import io.ozone.wire.om.Volume;
 import java.util.List;
+import java.util.Set;
 
-/** Lists the volumes and buckets of this cluster for a site that follows them all. */
-record SourceBuckets(OzoneClient gateway, String s3Volume) {
+/** Lists the volumes and buckets of this cluster, for itself and for a site that follows them all. */
+record BucketListing(OzoneClient gateway, String s3Volume) {
     private static final int PAGE_ROWS = 500;
+
+    private static final Set<ErrorCode> LEADS_NOWHERE =
+            Set.of(ErrorCode.BUCKET_NOT_FOUND, ErrorCode.VOLUME_NOT_FOUND, ErrorCode.DETECTED_LOOP_IN_BUCKET_LINKS);
 
     /** @param position a volume, a slash, and the last bucket of that volume; empty = the start */
     SiteBuckets after(String position) {
-        SiteBuckets.Builder page =
-                SiteBuckets.newBuilder().setS3Volume(s3Volume).setFrozen(isFrozen());
+        SiteBuckets.Builder page = SiteBuckets.newBuilder().setS3Volume(s3Volume);
         String volume = position.substring(0, Math.max(0, position.indexOf('/')));
         if (!volume.isEmpty()) {
             addBuckets(page, volume, Mirrors.bucketOf(position));
@@ -49,6 +53,9 @@ record SourceBuckets(OzoneClient gateway, String s3Volume) {
     private void addBuckets(SiteBuckets.Builder page, String volume, String after) {
         Page<BucketInfo> buckets = gateway.listBuckets(volume, "", after, PAGE_ROWS);
         for (BucketInfo one : buckets.items()) {
+            if (one.isLink() && !leadsToBucket(one)) {
+                continue;
+            }
             Bucket.Builder bucket = page.addBucketsBuilder()
                     .setVolume(volume)
                     .setName(one.name())
@@ -63,8 +70,25 @@ record SourceBuckets(OzoneClient gateway, String s3Volume) {
         }
     }
 
+    /** In the volume of S3, a link is a grant, and counts only if its creator could give it. */
+    private boolean leadsToBucket(BucketInfo link) {
+        try {
+            if (link.volume().equals(s3Volume)) {
+                gateway.bucketAccess(link.volume(), link.name());
+            } else {
+                gateway.portable(link.volume(), link.name()).settings();
+            }
+            return true;
+        } catch (OzoneException e) {
+            if (!LEADS_NOWHERE.contains(e.code())) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     /** A cluster that follows another is behind it, so it must not be followed back. */
-    private boolean isFrozen() {
+    boolean isFrozen() {
         Mirrors mirrors = gateway.mirrors(s3Volume);
         List<Mirror> following = mirrors.remotes().stream()
                 .filter(Remote::getSite)
