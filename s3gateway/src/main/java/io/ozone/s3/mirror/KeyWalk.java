@@ -5,7 +5,6 @@ import io.ozone.client.VersionPage;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.s3.store.ObjectStore;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -18,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Merges the listings of a source and its mirror, key by key. It keeps one page of each. */
 final class KeyWalk {
     /** That of the names' UTF-8 bytes. */
-    static final Comparator<String> ORDER = (one, other) ->
-            Arrays.compare(one.codePoints().toArray(), other.codePoints().toArray());
+    static final Comparator<String> ORDER = KeyWalk::compare;
 
     private static final int MOST_VERSIONS = 1_000_000;
 
@@ -45,6 +43,11 @@ final class KeyWalk {
         Listing EMPTY = after -> new Page(List.of(), null);
 
         Page after(Marker marker);
+
+        /** The result may have state. The walk gives it a first marker, and then only the result's own markers. */
+        default Listing forOneWalk() {
+            return this;
+        }
     }
 
     private final Side source;
@@ -54,6 +57,23 @@ final class KeyWalk {
     KeyWalk(Listing source, Listing local, String position) {
         this.source = new Side(source, position);
         this.local = new Side(local, position);
+    }
+
+    private static int compare(String one, String other) {
+        for (int i = 0; i < Math.min(one.length(), other.length()); i++) {
+            if (one.charAt(i) != other.charAt(i)) {
+                return Integer.compare(one.codePointAt(i), other.codePointAt(i));
+            }
+        }
+        return Integer.compare(one.length(), other.length());
+    }
+
+    /** All versions of a key are in memory at once. */
+    static void requireFewVersions(String key, int versions) {
+        if (versions > MOST_VERSIONS) {
+            throw ErrorCode.ENTITY_TOO_LARGE.failure(
+                    "Key '%s' has more than %,d versions. Delete some at the source", key, MOST_VERSIONS);
+        }
     }
 
     static Listing listingOf(ObjectStore store, String bucket) {
@@ -90,7 +110,7 @@ final class KeyWalk {
         private String last;
 
         Side(Listing listing, String position) {
-            this.listing = listing;
+            this.listing = listing.forOneWalk();
             this.position = position;
             this.next = new Marker(position, "");
             this.last = position;
@@ -126,10 +146,7 @@ final class KeyWalk {
             while (peek().filter(name::equals).isPresent()) {
                 Version version = listed.removeFirst();
                 versions.putIfAbsent(version.id(), version);
-                if (versions.size() > MOST_VERSIONS) {
-                    throw ErrorCode.ENTITY_TOO_LARGE.failure(
-                            "Key '%s' has more than %,d versions. Delete some at the source", name, MOST_VERSIONS);
-                }
+                requireFewVersions(name, versions.size());
             }
             return List.copyOf(versions.values()).reversed();
         }

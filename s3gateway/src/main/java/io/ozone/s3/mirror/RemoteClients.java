@@ -14,6 +14,7 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -35,17 +36,18 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** Creates clients that call their remote and nothing else: they search for no credentials, region or proxy. */
 final class RemoteClients {
-    private static final ExecutionAttribute<Consumer<byte[]>> DOCUMENT = new ExecutionAttribute<>("OzoneDocument");
+    private static final ExecutionAttribute<UnaryOperator<byte[]>> DOCUMENT = new ExecutionAttribute<>("OzoneDocument");
 
     /** Ten times a listing of a thousand of the longest names. */
     private static final int LONGEST_DOCUMENT = 32 << 20;
 
     private RemoteClients() {}
 
+    /** @param connections besides those of {@link PartThreads} */
     static S3Client connect(Remote remote, RemoteAddresses addresses, int connections) {
         Apache5HttpClient.Builder http = Apache5HttpClient.builder()
                 .dnsResolver(addresses)
-                .maxConnections(connections)
+                .maxConnections(connections + PartThreads.MOST)
                 .connectionTimeout(Duration.ofSeconds(10))
                 .socketTimeout(Duration.ofMinutes(1))
                 .proxyConfiguration(ProxyConfiguration.builder()
@@ -76,8 +78,8 @@ final class RemoteClients {
                 .build();
     }
 
-    /** Also passes the response's body on as it was sent. The SDK's objects lose elements and their order. */
-    static Consumer<AwsRequestOverrideConfiguration.Builder> showing(Consumer<byte[]> document) {
+    /** Passes the response's body through the function first. The SDK's objects lose elements and their order. */
+    static Consumer<AwsRequestOverrideConfiguration.Builder> rewriting(UnaryOperator<byte[]> document) {
         return request -> request.putExecutionAttribute(DOCUMENT, document);
     }
 
@@ -102,15 +104,11 @@ final class RemoteClients {
         @Override
         public Optional<InputStream> modifyHttpResponseContent(
                 Context.ModifyHttpResponse context, ExecutionAttributes attributes) {
-            Consumer<byte[]> receiver = attributes.getAttribute(DOCUMENT);
+            UnaryOperator<byte[]> receiver = attributes.getAttribute(DOCUMENT);
             if (receiver == null) {
                 return context.responseBody();
             }
-            return context.responseBody().map(body -> {
-                byte[] document = read(body);
-                receiver.accept(document);
-                return new ByteArrayInputStream(document);
-            });
+            return context.responseBody().map(body -> new ByteArrayInputStream(receiver.apply(read(body))));
         }
 
         private static byte[] read(InputStream body) {

@@ -23,13 +23,12 @@ import software.amazon.awssdk.services.s3.model.Tag;
 /** Reads the versions of a remote bucket. */
 record SourceObjects(S3Client s3, String bucket, boolean hasVersions, boolean hasLocks) {
     private static final Set<String> NO_LOCK =
-            Set.of("NoSuchObjectLockConfiguration", "ObjectLockConfigurationNotFoundError");
+            Set.of("NoSuchObjectLockConfiguration", "ObjectLockConfigurationNotFoundError", "NoSuchObjectLegalHold");
 
     /** The SDK compares the bytes with the version's checksum, if it has one. */
     ResponseInputStream<GetObjectResponse> read(Version version) {
         try {
-            return s3.getObject(
-                    request(version).checksumMode(ChecksumMode.ENABLED).build());
+            return get(version, GetObjectRequest.builder().checksumMode(ChecksumMode.ENABLED));
         } catch (S3Exception e) {
             if (codeOf(e).equals("InvalidObjectState")) {
                 throw new NotCopied("It is archived. Restore it at the source", e);
@@ -42,16 +41,27 @@ record SourceObjects(S3Client s3, String bucket, boolean hasVersions, boolean ha
     }
 
     ResponseInputStream<GetObjectResponse> readPart(Version version, int number) {
-        return s3.getObject(request(version).partNumber(number).build());
+        return get(version, GetObjectRequest.builder().partNumber(number));
     }
 
-    /** The null version may have been replaced since it was listed. */
-    private GetObjectRequest.Builder request(Version version) {
-        return GetObjectRequest.builder()
-                .bucket(bucket)
+    /**
+     * The null version may have been replaced since it was listed. If-Match can't exclude that, because SeaweedFS
+     * applies it to the latest version.
+     */
+    private ResponseInputStream<GetObjectResponse> get(Version version, GetObjectRequest.Builder request) {
+        ResponseInputStream<GetObjectResponse> body = s3.getObject(request.bucket(bucket)
                 .key(version.key())
                 .versionId(idOf(version))
-                .ifMatch(version.isNull() && !version.etag().isEmpty() ? ObjectHeaders.quoted(version.etag()) : null);
+                .build());
+        String etag = SourcePages.unquoted(body.response().eTag());
+        if (version.isNull() && !version.etag().isEmpty() && !etag.equals(version.etag())) {
+            body.abort();
+            throw new NotCopied(
+                    "The source lists the ETag %s, and now sends '%s'. The next pass tries again"
+                            .formatted(version.etag(), etag),
+                    null);
+        }
+        return body;
     }
 
     HeadObjectResponse head(Version version) {
@@ -69,8 +79,14 @@ record SourceObjects(S3Client s3, String bucket, boolean hasVersions, boolean ha
             if (e.statusCode() != 404 && e.statusCode() != 405) {
                 throw e;
             }
-            return e.statusCode() == 404;
+            return e.statusCode() == 404 && !(version.isMarker() && isListedAlone(version));
         }
+    }
+
+    /** Ceph and SeaweedFS answer 404 for every delete marker, so the key's own listing must confirm that answer. */
+    private boolean isListedAlone(Version marker) {
+        SourcePages pages = new SourcePages(s3, bucket);
+        return hasVersions && DirectoryListing.shows((prefix, after) -> pages.versions(prefix, "/", after), marker);
     }
 
     /** The headers that S3 stores with an object. */

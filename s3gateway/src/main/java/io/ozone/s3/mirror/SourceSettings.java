@@ -21,15 +21,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetBucketAclResponse;
+import software.amazon.awssdk.services.s3.model.Grant;
+import software.amazon.awssdk.services.s3.model.Grantee;
+import software.amazon.awssdk.services.s3.model.Owner;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** The settings of a source bucket at one moment, as its mirror should have them. */
 final class SourceSettings {
-    /** What some stores answer for a setting that they don't know. */
-    private static final Pattern LISTING = Pattern.compile("<ListBucketResult[\\s>]");
+    /** What some stores answer for a setting that they don't know, and SeaweedFS for absent ownership controls. */
+    private static final Pattern NO_SETTING =
+            Pattern.compile("<ListBucketResult[\\s>]|<ObjectOwnership></ObjectOwnership>");
+
+    /** Ceph's name for the root element of a public access block. */
+    private static final String MISNAMED_BLOCK = "BlockPublicAccessBlockConfiguration";
 
     private static final Pattern EVENT_RULE = Pattern.compile("<\\w+Configuration>\\s*<(Id|Event|Queue|Topic|Filter)");
 
@@ -202,10 +210,14 @@ final class SourceSettings {
     private static Optional<String> document(Consumer<Consumer<AwsRequestOverrideConfiguration.Builder>> call) {
         return unlessAbsent(() -> {
                     AtomicReference<byte[]> body = new AtomicReference<>(new byte[0]);
-                    call.accept(RemoteClients.showing(body::set));
+                    call.accept(RemoteClients.rewriting(sent -> {
+                        body.set(sent);
+                        return sent;
+                    }));
                     return new String(body.get(), StandardCharsets.UTF_8);
                 })
-                .filter(text -> !text.isBlank() && !LISTING.matcher(text).find());
+                .filter(text -> !text.isBlank() && !NO_SETTING.matcher(text).find())
+                .map(text -> text.replace(MISNAMED_BLOCK, "PublicAccessBlockConfiguration"));
     }
 
     /** These settings name targets or users of the source. Here the same names could stand for others. */
@@ -238,12 +250,17 @@ final class SourceSettings {
     }
 
     private static boolean grantsOthers(GetBucketAclResponse acl) {
-        String owner = acl.owner() == null ? "" : Objects.toString(acl.owner().id(), "");
-        return acl.grants().stream()
-                .map(grant -> grant.grantee())
-                .anyMatch(grantee -> grantee != null
-                        && (grantee.uri() != null
-                                || !Objects.toString(grantee.id(), owner).equals(owner)));
+        List<Grantee> grantees = acl.grants().stream()
+                .map(Grant::grantee)
+                .filter(Objects::nonNull)
+                .toList();
+        // Garage names no owner, and grants only to the caller.
+        Stream<String> owner = Stream.ofNullable(acl.owner()).map(Owner::id);
+        long users = Stream.concat(owner, grantees.stream().map(Grantee::id))
+                .filter(Objects::nonNull)
+                .distinct()
+                .count();
+        return users > 1 || grantees.stream().anyMatch(grantee -> grantee.uri() != null);
     }
 
     private <T> void noteLoss(String name, Supplier<Optional<T>> read) {

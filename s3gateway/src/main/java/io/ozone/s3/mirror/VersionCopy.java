@@ -20,7 +20,6 @@ import io.ozone.wire.om.KeyLock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,9 +27,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -47,10 +49,20 @@ record VersionCopy(
         Target target,
         ObjectEncryption encryption,
         @Nullable DefaultEncryption rule,
-        IntConsumer pace) {
+        IntConsumer pace,
+        PartThreads partThreads) {
     private static final Pattern OF_WHOLE = Pattern.compile("[0-9a-fA-F]{32}");
     private static final Pattern OF_PARTS = Pattern.compile("[0-9a-fA-F]{32}-([1-9]\\d{0,4})");
     private static final int SMALL_BYTES = 1 << 20;
+
+    VersionCopy(
+            SourceObjects source,
+            Target target,
+            ObjectEncryption encryption,
+            @Nullable DefaultEncryption rule,
+            IntConsumer pace) {
+        this(source, target, encryption, rule, pace, new PartThreads());
+    }
 
     /** @param checked runs when all bytes have passed their checks, just before the commit */
     void copy(Version version, Runnable checked) throws IOException {
@@ -138,23 +150,27 @@ record VersionCopy(
         }
     }
 
-    /** The upload outlasts a failure, so the next attempt begins with the first part that it lacks. */
+    /** The upload outlasts a failure, so the next attempt copies only the parts that it lacks. */
     private void copyParts(Version version, Transfer first, PutOptions options, KeyLock lock, Runnable checked)
             throws IOException {
         GetObjectResponse head = first.response();
         ObjectStore store = target.store();
         UploadInfo upload = findUpload(version).orElseGet(() -> beginUpload(version, head, options));
         ContentKey key = encryption.keyOf(upload.encryption());
-        List<UploadedPart> parts = partsOf(upload);
+        SortedMap<Integer, UploadedPart> copied = partsOf(upload);
+        if (copied.containsKey(1)) {
+            first.close();
+        }
+        List<Integer> missing = IntStream.rangeClosed(1, head.partsCount())
+                .filter(number -> !copied.containsKey(number))
+                .boxed()
+                .toList();
         try {
-            if (parts.isEmpty()) {
-                parts.add(copyPart(upload, 1, first, key));
-            }
-            while (parts.size() < head.partsCount()) {
-                try (Transfer next = new Transfer(source.readPart(version, parts.size() + 1), pace)) {
-                    parts.add(copyPart(upload, parts.size() + 1, next, key));
+            partThreads.copyAll(missing, number -> {
+                try (Transfer part = number == 1 ? first : new Transfer(source.readPart(version, number), pace)) {
+                    copied.put(number, copyPart(upload, number, part, key));
                 }
-            }
+            });
         } catch (S3Exception e) {
             if (e.statusCode() != 400 && e.statusCode() != 416) {
                 throw e;
@@ -166,6 +182,7 @@ record VersionCopy(
             }
             return;
         }
+        List<UploadedPart> parts = List.copyOf(copied.values());
         MessageDigest ofParts = md5();
         parts.forEach(part -> ofParts.update(HexFormat.of().parseHex(part.etag())));
         String etag = HexFormat.of().formatHex(ofParts.digest()) + "-" + parts.size();
@@ -244,13 +261,14 @@ record VersionCopy(
         return target.store().upload(target.bucket(), version.key(), id);
     }
 
-    /** They have no gaps, because each was copied after the one before it. */
-    private List<UploadedPart> partsOf(UploadInfo upload) {
-        List<UploadedPart> parts = new ArrayList<>();
+    /** By their numbers. The result is thread-safe. */
+    private SortedMap<Integer, UploadedPart> partsOf(UploadInfo upload) {
+        SortedMap<Integer, UploadedPart> parts = new ConcurrentSkipListMap<>();
         PartPage page;
         do {
-            page = target.store().listParts(target.bucket(), upload.key(), upload.uploadId(), parts.size(), 0);
-            page.parts().forEach(part -> parts.add(new UploadedPart(part.number(), part.etag())));
+            int last = parts.isEmpty() ? 0 : parts.lastKey();
+            page = target.store().listParts(target.bucket(), upload.key(), upload.uploadId(), last, 0);
+            page.parts().forEach(part -> parts.put(part.number(), new UploadedPart(part.number(), part.etag())));
         } while (page.truncated());
         return parts;
     }

@@ -5,16 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.s3.mirror.KeyWalk.Marker;
 import io.ozone.s3.mirror.KeyWalk.Page;
-import java.time.Instant;
+import io.ozone.s3.mirror.SourcePages.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
-import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
-import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 class ListingsTest {
     /** In the order of UTF-8, which differs from that of Java's strings for the last two. */
@@ -85,30 +83,16 @@ class ListingsTest {
 
     @Test
     void versionsAndMarkersAreMergedByTheirTimesAndThenByTheDocument() {
-        assertThat(merged(5, "<Version></Version><DeleteMarker></DeleteMarker><Version></Version>"))
-                .containsExactly("new", "marker", "old");
-        assertThat(merged(5, "<Version></Version><Version></Version><DeleteMarker></DeleteMarker>"))
-                .containsExactly("new", "old", "marker");
-        assertThat(merged(4, "<Version></Version><Version></Version><DeleteMarker></DeleteMarker>"))
-                .containsExactly("new", "marker", "old");
+        assertThat(merged(5, "new", "marker", "old")).containsExactly("new", "marker", "old");
+        assertThat(merged(5, "new", "old", "marker")).containsExactly("new", "old", "marker");
+        assertThat(merged(4, "new", "old", "marker")).containsExactly("new", "marker", "old");
     }
 
-    private static List<String> merged(int secondOfOld, String document) {
-        ObjectVersion.Builder version = ObjectVersion.builder().key("key").size(1L);
-        ListObjectVersionsResponse page = ListObjectVersionsResponse.builder()
-                .versions(
-                        version.versionId("new")
-                                .lastModified(Instant.ofEpochSecond(5))
-                                .build(),
-                        version.versionId("old")
-                                .lastModified(Instant.ofEpochSecond(secondOfOld))
-                                .build())
-                .deleteMarkers(DeleteMarkerEntry.builder()
-                        .key("key")
-                        .versionId("marker")
-                        .lastModified(Instant.ofEpochSecond(5))
-                        .build())
-                .build();
-        return SourceListing.merged(page, document).stream().map(Version::id).toList();
+    private static List<String> merged(int timeOfOld, String... ids) {
+        List<Entry> entries = Stream.of(ids)
+                .map(id -> new Version("key", id, id.equals("marker"), "", 0, id.equals("old") ? timeOfOld : 5))
+                .map(version -> new Entry(version, false))
+                .toList();
+        return SourceListing.merged(entries).stream().map(Version::id).toList();
     }
 }
