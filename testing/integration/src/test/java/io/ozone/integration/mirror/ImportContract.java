@@ -3,6 +3,7 @@ package io.ozone.integration.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
@@ -45,16 +47,45 @@ abstract class ImportContract {
     static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
     static final int PART_BYTES = 5 << 20;
 
-    private static final List<String> ODD_NAMES =
-            List.of("a b+c", "a%2Fb", "dir-1", "dir/file", "dir0", "q?x=1&y", "<&>\"'", "\uFF5E", "\uD83D\uDE00");
+    static final List<String> ODD_NAMES = List.of(
+            "100%",
+            "a b+c",
+            "a%2Fb",
+            "dir-1",
+            "dir.2/file",
+            "dir/file",
+            "dir/sub-1",
+            "dir/sub/file",
+            "dir0",
+            "q?x=1&y",
+            "<&>\"'",
+            "\uFF5E",
+            "\uD83D\uDE00");
 
     EmbeddedCluster cluster;
     OzoneClient client;
     S3Client target;
     S3Client source;
 
-    /** Sets {@link #source}, whose key is {@link #USER}, and returns the remote's URL and options. */
+    /** Sets {@link #source}, and returns the remote's URL and options. */
     abstract String startSource(Path directory) throws Exception;
+
+    AwsBasicCredentials sourceKey() {
+        return AwsBasicCredentials.create(USER, SECRET);
+    }
+
+    /** Whether the source has versions, object lock and tags. */
+    boolean hasVersions() {
+        return true;
+    }
+
+    /** Whether a change of a version's lock also changes the version's time. The copy keeps the earlier time. */
+    boolean changesTimeWithLock() {
+        return false;
+    }
+
+    /** Returns when the source would give a write a later time than it has given to all earlier writes. */
+    void awaitLaterTime() {}
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
@@ -71,8 +102,9 @@ abstract class ImportContract {
         client.setS3Secret(USER, SECRET, "");
         FirstAdministrator.appoint(client, USER);
         target = SecureS3.client(cluster, USER, SECRET);
-        Path secret = Files.writeString(directory.resolve("secret"), SECRET + "\n");
-        mirror("remote add old %s --access-key %s --secret-file %s".formatted(startSource(directory), USER, secret));
+        Path secret = Files.writeString(directory.resolve("secret"), sourceKey().secretAccessKey() + "\n");
+        mirror("remote add old %s --access-key %s --secret-file %s"
+                .formatted(startSource(directory), sourceKey().accessKeyId(), secret));
     }
 
     @AfterAll
@@ -126,15 +158,20 @@ abstract class ImportContract {
                 request -> request.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts)));
     }
 
-    final void assertEqual(String bucket, String copy) {
+    void assertEqual(String bucket, String copy) {
         assertThat(BucketContent.of(target, copy)).isNotEmpty().isEqualTo(BucketContent.of(source, bucket));
     }
 
-    private void setVersioning(String bucket, BucketVersioningStatus status) {
+    /** @param id of a version whose lock was changed after it was copied */
+    void assertEqualAfterLocking(String bucket, String copy, String id) {
+        assertEqual(bucket, copy);
+    }
+
+    final void setVersioning(String bucket, BucketVersioningStatus status) {
         source.putBucketVersioning(request -> request.bucket(bucket).versioningConfiguration(to -> to.status(status)));
     }
 
-    private void tag(String bucket, String key, String id, String value) {
+    final void tag(String bucket, String key, String id, String value) {
         source.putObjectTagging(request -> request.bucket(bucket)
                 .key(key)
                 .versionId(id)
@@ -147,8 +184,9 @@ abstract class ImportContract {
         source.createBucket(request -> request.bucket("plain"));
         ODD_NAMES.forEach(name -> put("plain", name, 100));
         put("plain", "empty", 0);
+        put("plain", "folder/", 0);
         put("plain", "large", 3 << 20);
-        putInParts("plain", "parts", PART_BYTES + 1, 7);
+        putInParts("plain", "parts", PART_BYTES + 1, PART_BYTES, 7);
         source.putObject(
                 request -> request.bucket("plain")
                         .key("described")
@@ -177,6 +215,7 @@ abstract class ImportContract {
 
     @Test
     void versionsKeepTheirIdsAndTheirOrder() {
+        assumeTrue(hasVersions(), "the store has no versions");
         source.createBucket(request -> request.bucket("versions"));
         put("versions", "key", 1);
         setVersioning("versions", BucketVersioningStatus.ENABLED);
@@ -191,6 +230,7 @@ abstract class ImportContract {
 
         source.deleteObject(request -> request.bucket("versions").key("key").versionId(gone));
         setVersioning("versions", BucketVersioningStatus.SUSPENDED);
+        awaitLaterTime();
         put("versions", "key", 5);
         setVersioning("versions", BucketVersioningStatus.ENABLED);
         put("versions", "key", 6);
@@ -227,6 +267,7 @@ abstract class ImportContract {
 
     @Test
     void locksAndSettingsArriveAndNoDefaultRetentionIsAdded() {
+        assumeTrue(hasVersions(), "the store has no object lock");
         source.createBucket(request -> request.bucket("locked").objectLockEnabledForBucket(true));
         String free = put("locked", "key", 1);
         String held = put("locked", "held", 1);
@@ -257,15 +298,17 @@ abstract class ImportContract {
         hold("held", held, ObjectLockLegalHoldStatus.OFF);
         source.deleteObject(request -> request.bucket("locked").key("held").versionId(held));
         await().atMost(LONGEST_WAIT).ignoreExceptions().untilAsserted(() -> assertEqual("locked", copy));
+        awaitLaterTime();
         hold("key", free, ObjectLockLegalHoldStatus.ON);
         tag("locked", "key", retained, "changed");
         Invocation verified = tryMirror("verify " + copy);
         assertThat(verified.exitCode()).isOne();
         assertThat(verified.out())
-                .contains("2 differences", free + "): Its retention", retained + "): Its set of tags");
+                .contains(free + "): Its retention", retained + "): Its set of tags")
+                .contains(changesTimeWithLock() ? "3 differences" : "2 differences");
 
         mirror("promote " + copy);
-        assertEqual("locked", copy);
+        assertEqualAfterLocking("locked", copy, free);
         assertThat(target.getBucketLifecycleConfiguration(request -> request.bucket(copy))
                         .rules())
                 .containsExactly(rule);
@@ -286,6 +329,7 @@ abstract class ImportContract {
         String copy = follow("again");
         List<String> before = BucketContent.of(target, copy);
         mirror("pause " + copy);
+        awaitLaterTime();
         source.deleteObject(request -> request.bucket("again").key("old"));
         source.deleteBucket(request -> request.bucket("again"));
         source.createBucket(request -> request.bucket("again"));
