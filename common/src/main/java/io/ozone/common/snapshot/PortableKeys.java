@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PortableKeys {
     /** These tell the content. A copy gets them with its bytes. */
     private static final List<FieldDescriptor> CONTENT =
-            fields("version_id delete_marker length etag created_millis parts encryption");
+            fields("version_id delete_marker length etag created_millis upload_id parts encryption");
 
     private static final List<FieldDescriptor> ATTRIBUTES = fields("modified_millis written_millis renamed_millis"
             + " owner stored_by_owner metadata tags lock implicit attributes extended_attributes acl_origin acls");

@@ -19,12 +19,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Makes one name equal to the source's. The source's rows are those of a snapshot, so what they lack is proof of a
  * deletion.
+ *
+ * @param wasEqual whether the last round has left this name equal to the source's
  */
-record RowSync(SiteTarget target, RowCopy copies, boolean hasDirectories, Clock clock) implements RowStep {
+record RowSync(SiteTarget target, RowCopy copies, boolean hasDirectories, Predicate<String> wasEqual, Clock clock)
+        implements RowStep {
     /** These are about one version. Any other failure would also meet the next keys. */
     private static final Set<ErrorCode> OF_VERSION = Set.of(
             ErrorCode.INVALID_KEY_NAME,
@@ -139,10 +143,13 @@ record RowSync(SiteTarget target, RowCopy copies, boolean hasDirectories, Clock 
         }
     }
 
-    /** The source has lifted the lock of a version that it has deleted. It may never have seen those of this site. */
+    /**
+     * The source has lifted the lock of a version that it has deleted. It may never have seen a version of this site,
+     * unless a round has found it there.
+     */
     private void delete(PortableRow version, MirrorPass.Builder counts) {
         String id = version.getRow().getVersionId();
-        boolean liftsLock = !version.getIssuedHere();
+        boolean liftsLock = !version.getIssuedHere() || wasEqual.test(version.getName());
         if (liftsLock && version.getRow().getLock().getLegalHold()) {
             KeyLock lifted = KeyLock.newBuilder().setLegalHold(false).build();
             target.keys().setLock(version.getName(), id, lifted, true);

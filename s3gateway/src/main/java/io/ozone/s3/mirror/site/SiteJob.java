@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -176,27 +177,34 @@ public final class SiteJob {
                 target.portable().settings().getSettings().getBucket().getLayout()
                         == BucketLayout.FILE_SYSTEM_OPTIMIZED;
         PassRun pass = lease.continuePass(begun, MirrorState.Builder::setRunning);
-        RowWalk names =
-                new RowWalk(pass, new RowSync(target, copies(snapshot), hasDirectories, means.clock()), workers);
+        Predicate<String> wasEqual = name ->
+                state.hasCopied() && PassRun.namesAllKeys(state.getCopied()) && !hasFinding(state.getCopied(), name);
+        RowSync sync = new RowSync(target, copies(snapshot), hasDirectories, wasEqual, means.clock());
+        RowWalk names = new RowWalk(pass, sync, workers);
         RowPages changes = listSource(begun, snapshot, state.getBase());
         lease.change(MirrorState.Builder::clearObstacle);
         names.walk(changes, state.getBase() == 0 ? listMirror(begun) : Optional.empty(), () -> false);
         String end = pass.finish().getPosition();
         for (String name : state.getBase() == 0 ? List.<String>of() : state.getRetriesList()) {
-            if (pass.progress().getFindingsList().stream()
-                    .noneMatch(one -> one.getKey().equals(name))) {
+            if (!hasFinding(pass.progress(), name)) {
                 names.add(new RowStep.Name(name, RowPages.find(source::rows, snapshot, name), Optional.empty()), end);
             }
         }
         MirrorPass done = pass.finish();
+        // Any later report says that the round is complete, so a forced promotion must return to it by then.
+        lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true));
         lease.leavePass(next -> {
             if (next.getBase() == 0) {
                 next.setLatest(done.toBuilder().clearFindings());
             }
             retry(next.clearRunning().clearRetries().setCopied(done).setBase(snapshot), done);
         });
-        lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true));
+        lease.report(ReportMirrorCommand.newBuilder());
         return done;
+    }
+
+    private static boolean hasFinding(MirrorPass pass, String name) {
+        return pass.getFindingsList().stream().anyMatch(one -> one.getKey().equals(name));
     }
 
     /** Counts the source once, for the time left. */
