@@ -24,7 +24,15 @@ public enum BuiltInPolicy {
             "S3DownloadAccess",
             "Allows reading objects in all buckets, without listing.",
             "s3:GetBucketLocation s3:GetObject"),
-    S3_UPLOAD("S3UploadAccess", "Allows storing objects in all buckets, without reading.", "s3:PutObject");
+    S3_UPLOAD("S3UploadAccess", "Allows storing objects in all buckets, without reading.", "s3:PutObject"),
+    MIRROR_SOURCE(
+            "MirrorSource",
+            "Allows a second site to copy all buckets of all volumes, whatever their policies say.",
+            "ozone:MirrorBuckets"),
+    MIRROR_IDENTITIES(
+            "MirrorIdentities",
+            "Allows a second site to copy all identities, with their secrets.",
+            "ozone:MirrorIdentities");
 
     public static final String ARN_PREFIX = "arn:aws:iam::aws:policy/";
 
@@ -55,7 +63,11 @@ public enum BuiltInPolicy {
 
     /** Whether the gateways of cluster version 3 lack it. */
     public boolean isNewer() {
-        return this == S3_DOWNLOAD || this == S3_UPLOAD;
+        return compareTo(S3_DOWNLOAD) >= 0;
+    }
+
+    public String policyName() {
+        return policyName;
     }
 
     public String arn() {

@@ -58,7 +58,7 @@ final class SecondSiteIT {
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        Map<String, String> settings = Map.of("ozone.s3g.mirror.interval", "4s");
+        Map<String, String> settings = Map.of("ozone.s3g.mirror.interval", "4s", "ozone.s3g.secret.cache.time", "1s");
         main = new Site(directory.resolve("main"), settings);
         standby = new Site(directory.resolve("standby"), settings);
     }
@@ -74,6 +74,10 @@ final class SecondSiteIT {
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptions()
                 .untilAsserted(check::run);
+    }
+
+    private void awaitObstacle(String text) {
+        eventually(() -> assertThat(standby.run("mirror status main:*")).contains(text));
     }
 
     private static BucketFiles files(Site site) {
@@ -202,10 +206,15 @@ final class SecondSiteIT {
         main.client.setS3Secret("site", READER_SECRET, "");
         standby.addRemote("main", main, "site", READER_SECRET);
 
-        assertThat(standby.attempt("mirror create --all main --identities --wait")
-                        .err())
-                .contains("site is not allowed ozone:MirrorBuckets");
         main.run("iam policy attach AdministratorAccess --user site");
+        standby.run("mirror create --all main --identities");
+        awaitObstacle("attach MirrorSource");
+        main.run("iam policy detach AdministratorAccess --user site");
+        main.run("iam policy attach MirrorSource --user site");
+        awaitObstacle("serves no site");
+        main.addRemote("standby", standby, "site", READER_SECRET);
+        awaitObstacle("attach MirrorIdentities");
+        main.run("iam policy attach MirrorIdentities --user site");
         eventually(this::assertEqualSites);
 
         standby.run("mirror verify --all main --bytes");
@@ -301,7 +310,6 @@ final class SecondSiteIT {
     @Order(4)
     void aPlannedSwitchLosesNothingAndCanBeSwitchedBack() throws Exception {
         assertThat(standby.attempt("mirror promote plain").out()).contains("the source still takes them");
-        main.addRemote("standby", standby, "site", READER_SECRET);
         main.put("plain", "last", "written just before the switch");
         long largeId = objectId(main, "large");
 
