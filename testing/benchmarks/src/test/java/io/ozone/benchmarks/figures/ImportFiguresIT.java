@@ -19,6 +19,7 @@ import io.ozone.harness.process.Spawner;
 import io.ozone.harness.store.ForeignStore;
 import io.ozone.harness.store.Minio;
 import io.ozone.wire.om.ChangeMirrorCommand;
+import io.ozone.wire.om.CreateMirrorCommand;
 import io.ozone.wire.om.MirrorState;
 import io.ozone.wire.om.Remote;
 import java.io.IOException;
@@ -210,7 +211,10 @@ final class ImportFiguresIT {
     }
 
     private void mirror(String bucket, String copy, Consumer<MirrorState> observer) {
-        mirrors.create("minio", bucket, copy, KEY.accessKeyId(), null, 0);
+        CreateMirrorCommand.Builder command =
+                CreateMirrorCommand.newBuilder().setRemote("minio").setSourceBucket(bucket);
+        command.getCreateBuilder().setOwner(KEY.accessKeyId());
+        mirrors.create(copy, command);
         MirrorState done = await().atMost(LONGEST_COPY)
                 .pollInterval(Duration.ofMillis(50))
                 .pollInSameThread()
