@@ -4,9 +4,11 @@ import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.om.ChangeMirrorCommand;
+import io.ozone.wire.om.ClaimKeyCommand;
 import io.ozone.wire.om.CreateBucketCommand;
 import io.ozone.wire.om.CreateMirrorCommand;
 import io.ozone.wire.om.GetS3SecretQuery;
+import io.ozone.wire.om.GetSettledKeysQuery;
 import io.ozone.wire.om.ListMirrorsQuery;
 import io.ozone.wire.om.ListRemotesQuery;
 import io.ozone.wire.om.Mirror;
@@ -18,7 +20,9 @@ import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.ReportMirrorCommand;
 import io.ozone.wire.om.SetRemoteCommand;
+import io.ozone.wire.om.SettledKeys;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -95,6 +99,23 @@ public final class Mirrors {
     public void report(String name, ReportMirrorCommand.Builder report) {
         submit(OmCommand.newBuilder()
                 .setReportMirror(report.setVolume(volumeOf(name)).setBucket(bucketOf(name))));
+    }
+
+    /** For the gateway that copies one key. Fails with SESSION_NOT_FOUND unless it has the claim, or gets it. */
+    public void claim(String name, ClaimKeyCommand.Builder claim) {
+        submit(OmCommand.newBuilder()
+                .setClaimKey(claim.setVolume(volumeOf(name)).setBucket(bucketOf(name))));
+    }
+
+    /** For gateways: which of these keys are settled or claimed, and below which of these prefixes any key is. */
+    public SettledKeys settled(String name, Collection<String> keys, Collection<String> prefixes) {
+        return query(OmQuery.newBuilder()
+                        .setGetSettledKeys(GetSettledKeysQuery.newBuilder()
+                                .setVolume(volumeOf(name))
+                                .setBucket(bucketOf(name))
+                                .addAllKeys(keys)
+                                .addAllPrefixes(prefixes)))
+                .getSettledKeys();
     }
 
     /** Empty = the bucket is no mirror, or no longer. */

@@ -201,7 +201,7 @@ final class OmCalls {
     }
 
     private OmAnswer query(Optional<LeaderCalls> followers, OmQuery.Builder query) {
-        if (mirror.getSnapshot() != 0) {
+        if (mirror.getSnapshot() != 0 || mirror.getClaim() != 0) {
             query.setMirror(mirror);
         }
         OmQuery request = query.setCaller(Caller.newBuilder()
@@ -231,7 +231,7 @@ final class OmCalls {
         if (command.hasCreateKey() || command.hasAllocateBlock() || command.hasLeaseBlocks()) {
             command.setOwnDatanode(client.ownDatanode().get());
         }
-        if (mirror.getLease() != 0) {
+        if (mirror.getLease() != 0 || mirror.getClaim() != 0) {
             command.setMirror(mirror);
         }
         OmCommand request = command.setCaller(Caller.newBuilder()

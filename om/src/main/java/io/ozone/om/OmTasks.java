@@ -15,6 +15,7 @@ import io.ozone.om.background.OpenKeyCleanup;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.background.RewritePasses;
 import io.ozone.om.background.ScheduledSnapshots;
+import io.ozone.om.background.SettledKeyCleanup;
 import io.ozone.om.background.SnapshotDeletion;
 import io.ozone.om.background.SnapshotRestores;
 import io.ozone.om.background.SparseSweep;
@@ -62,6 +63,7 @@ final class OmTasks {
     static final String DIRECTORY_DELETION = "directory-deletion";
     static final String SNAPSHOT_DELETION = "snapshot-deletion";
     static final String SNAPSHOT_RESTORE = "snapshot-restore";
+    static final String SETTLED_KEY_CLEANUP = "settled-key-cleanup";
     static final String FOLLOWER_EXPIRY = "follower-expiry";
     static final String SNAPSHOT_SCHEDULE = "snapshot-schedule";
     static final String REWRITE_PASSES = "rewrite-passes";
@@ -138,6 +140,7 @@ final class OmTasks {
                 runs -> new SparseSweep(proposals, scm));
         tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
         tasks.add(SNAPSHOT_DELETION, DIRECTORY_DELETION_INTERVAL, new SnapshotDeletion(proposals));
+        tasks.add(SETTLED_KEY_CLEANUP, DIRECTORY_DELETION_INTERVAL, new SettledKeyCleanup(proposals));
         tasks.add(SNAPSHOT_RESTORE, DIRECTORY_DELETION_INTERVAL, new SnapshotRestores(proposals));
         tasks.add(
                 SNAPSHOT_SCHEDULE,

@@ -25,6 +25,7 @@ import io.ozone.s3.http.HostNames;
 import io.ozone.s3.keys.KeyRing;
 import io.ozone.s3.limit.Allowances;
 import io.ozone.s3.mirror.Copier;
+import io.ozone.s3.mirror.MirrorJob;
 import io.ozone.s3.mirror.RemoteAddresses;
 import io.ozone.s3.mirror.site.DataKeys;
 import io.ozone.s3.mirror.site.ServeSite;
@@ -40,6 +41,7 @@ import io.ozone.s3.store.DatanodeCount;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.OzoneObjectStore;
 import io.ozone.s3.telemetry.RequestJournal;
+import io.ozone.s3.through.ReadThroughBuckets;
 import io.ozone.server.HttpListeners;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
@@ -122,8 +124,7 @@ public final class S3Gateway implements AutoCloseable {
     /** @param beforeListening runs when the gateway has its certificate, and before it opens its ports */
     public static S3Gateway start(Settings settings, Runnable beforeListening) {
         settings.check(shownSettings());
-        RemoteAddresses remotes = new RemoteAddresses(
-                S3Settings.REMOTE_NETWORKS.name(), settings.get(S3Settings.REMOTE_NETWORKS), InetAddress::getAllByName);
+        RemoteAddresses remotes = remoteAddresses(settings);
         ServerSecurity security = openSecurity(settings);
         try {
             OzoneObjectStore store = OzoneObjectStore.connect(settings, security.credentials());
@@ -160,6 +161,11 @@ public final class S3Gateway implements AutoCloseable {
             security.close();
             throw e;
         }
+    }
+
+    private static RemoteAddresses remoteAddresses(Settings settings) {
+        return new RemoteAddresses(
+                S3Settings.REMOTE_NETWORKS.name(), settings.get(S3Settings.REMOTE_NETWORKS), InetAddress::getAllByName);
     }
 
     /** Reads the gateway's certificate, or gets one from SCM. */
@@ -242,6 +248,8 @@ public final class S3Gateway implements AutoCloseable {
                 store,
                 metrics));
         if (store instanceof OzoneObjectStore cluster) {
+            cluster.readThrough(
+                    new ReadThroughBuckets(new MirrorJob.Means(cluster, encryption, clock), remoteAddresses(settings)));
             operations.add(new ServeSite(
                     new SiteService(cluster.client(), settings.get(S3Settings.VOLUME_NAME), DataKeys.of(encryption)),
                     clock));

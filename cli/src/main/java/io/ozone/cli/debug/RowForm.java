@@ -36,6 +36,7 @@ import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.RewriteBacklog;
 import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.S3Secret;
+import io.ozone.wire.om.SettledKey;
 import io.ozone.wire.om.SharedBlock;
 import io.ozone.wire.om.SnapshotRestore;
 import io.ozone.wire.om.SnapshotRow;
@@ -129,6 +130,7 @@ final class RowForm {
             Map.entry("rewritePassTable", RewritePass.getDefaultInstance()),
             Map.entry(REMOTES, Remote.getDefaultInstance()),
             Map.entry("followerTable", Follower.getDefaultInstance()),
+            Map.entry("settledKeyTable", SettledKey.getDefaultInstance()),
             Map.entry("mirrorTable", Mirror.getDefaultInstance()),
             Map.entry("fences", AppliedIndex.getDefaultInstance()),
             Map.entry("segment_runs", SegmentRunRow.getDefaultInstance()),

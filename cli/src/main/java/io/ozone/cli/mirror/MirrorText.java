@@ -29,6 +29,10 @@ final class MirrorText {
     }
 
     static String activity(Mirror mirror) {
+        return (mirror.getSwitchedMillis() != 0 && !mirror.getRestored() ? "reading through, " : "") + work(mirror);
+    }
+
+    private static String work(Mirror mirror) {
         MirrorState state = mirror.getState();
         if (mirror.getPaused()) {
             return "paused";
@@ -88,6 +92,12 @@ final class MirrorText {
         lines.add("%s follows %s: %s".formatted(name, source(mirror), activity(mirror)));
         if (!state.getObstacle().isEmpty()) {
             lines.add("Stopped by:    " + state.getObstacle());
+        }
+        if (mirror.getSwitchedMillis() != 0) {
+            lines.add("Takes writes:  since " + Instant.ofEpochMilli(mirror.getSwitchedMillis()));
+        }
+        if (mirror.getRestored()) {
+            lines.add("Restored:      listings and keys that are not copied fail until 'ozone mirror resume'");
         }
         if (state.hasLatest()) {
             lines.add("Source:        "
@@ -171,6 +181,7 @@ final class MirrorText {
         fields.put("bucket", name);
         fields.put("source", source(mirror));
         fields.put("activity", activity(mirror));
+        fields.put("readsThrough", mirror.getSwitchedMillis() != 0);
         fields.put("obstacle", state.getObstacle().isEmpty() ? null : state.getObstacle());
         fields.put("completeAsOf", currentAsOf(mirror).orElse(null));
         fields.put("sourceVersions", state.hasLatest() ? state.getLatest().getVersions() : null);

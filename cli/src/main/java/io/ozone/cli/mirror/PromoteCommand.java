@@ -2,6 +2,8 @@ package io.ozone.cli.mirror;
 
 import com.google.common.base.Strings;
 import io.ozone.client.Mirrors;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.s3.mirror.Losses;
 import io.ozone.server.console.Ages;
 import io.ozone.wire.om.ChangeMirrorCommand;
 import io.ozone.wire.om.Mirror;
@@ -29,6 +31,7 @@ import picocli.CommandLine.Option;
         footerHeading = MirrorAction.EXAMPLES,
         footer = {
             "  ozone mirror promote photos",
+            "  ozone mirror promote photos --read-through",
             "  ozone mirror promote photos --accept-losses 3f9a12c0",
             "  ozone mirror promote --all main --force"
         })
@@ -45,12 +48,23 @@ final class PromoteCommand extends RequestCommand {
                     + " Any other keeps what it has.")
     private boolean force;
 
+    @Option(
+            names = "--read-through",
+            description = "Take writes at once, and read the keys that are not copied yet from the source. The mirror"
+                    + " ends by itself when it has copied the rest. This can't be undone.")
+    private boolean readThrough;
+
     private final List<Outcome> outcomes = new ArrayList<>();
 
     @Override
     void run(Mirrors mirrors) throws InterruptedException {
         List<String> names = selection.names(mirrors);
-        if (force) {
+        if (force && readThrough) {
+            throw ErrorCode.INVALID_ARGUMENT.failure("--force ends a mirror, so it excludes --read-through");
+        }
+        if (readThrough) {
+            readThrough(mirrors, names);
+        } else if (force) {
             // The row for all buckets ends first, so the second list has the mirrors that it has created meanwhile.
             force(mirrors, names.getFirst());
             for (String name : selection.isAll() ? selection.remaining(mirrors) : List.<String>of()) {
@@ -85,6 +99,65 @@ final class PromoteCommand extends RequestCommand {
         }
     }
 
+    /** The row for all buckets first looks for new buckets, and ends when the others read through. */
+    private void readThrough(Mirrors mirrors, List<String> names) throws InterruptedException {
+        MirrorRequest.Builder request =
+                MirrorRequest.newBuilder().setKind(MirrorPass.Kind.LAST).setAcceptedLosses(acceptedLosses);
+        String first = names.getFirst();
+        boolean hasRowOfAll = Selection.isOfAllBuckets(first);
+        if (require(mirrors, first).getSite() || (hasRowOfAll && !selection.isAll())) {
+            throw ErrorCode.NOT_IMPLEMENTED.failure(
+                    "--read-through is not implemented for %s. It takes a BUCKET or --all, of a remote without --site",
+                    first);
+        }
+        Optional<MirrorState> ofAll = Optional.empty();
+        if (hasRowOfAll) {
+            ask(mirrors, List.of(first), request);
+            ofAll = awaitAnswer(mirrors, first, request);
+        }
+        if (ofAll.filter(state -> !isAccepted(state)).isPresent()) {
+            report(first, ofAll);
+            return;
+        }
+        List<String> buckets = (hasRowOfAll ? selection.remaining(mirrors) : names)
+                .stream().filter(name -> !Selection.isOfAllBuckets(name)).toList();
+        requireNotPaused(mirrors, buckets);
+        // No bucket is switched before all can be.
+        for (String name : buckets) {
+            await(mirrors, name, mirror -> mirror.getState().getHasSettings());
+        }
+        for (String name : buckets) {
+            Optional<Mirror> found = mirrors.find(name);
+            if (found.isPresent()) {
+                mirrors.change(
+                        name,
+                        ChangeMirrorCommand.newBuilder().setRequest(request).setReadThrough(true));
+            }
+            outcomes.add(found.map(mirror -> switched(name, mirror.getState()))
+                    .orElseGet(() -> new Outcome(promoted(name), fields(name, true))));
+        }
+        if (ofAll.isPresent()) {
+            mirrors.change(first, ChangeMirrorCommand.newBuilder().setForce(true));
+        }
+    }
+
+    private boolean isAccepted(MirrorState state) {
+        String losses = Losses.code(state.getAnswered(), state.getLostSettingsList());
+        return state.getAnswered().getFailure().isEmpty() && (losses.isEmpty() || losses.equals(acceptedLosses));
+    }
+
+    private static Outcome switched(String name, MirrorState state) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "Bucket %s takes writes, and reads through. Keep its source unchanged while 'ozone mirror status' lists it."
+                        .formatted(name));
+        lines.addAll(MirrorText.losses(name, state, state.getCopied()));
+        Map<String, @Nullable Object> fields = fields(name, false);
+        fields.put("readsThrough", true);
+        fields.putAll(MirrorText.lossFields(state, state.getCopied()));
+        return new Outcome(MirrorText.printable(lines), fields);
+    }
+
     private void force(Mirrors mirrors, String name) {
         Mirror last = require(mirrors, name);
         String undone = mirrors.change(name, ChangeMirrorCommand.newBuilder().setForce(true));
@@ -99,6 +172,9 @@ final class PromoteCommand extends RequestCommand {
                         : asOf.map(time -> " It may lack the source's changes since %s, %s ago."
                                         .formatted(time, Ages.of(Duration.between(time, Instant.now()))))
                                 .orElse(" It may lack any of the source's keys.")));
+        if (last.getSwitchedMillis() != 0) {
+            lines.add("  It no longer reads through, and keeps what clients have written.");
+        }
         if (!undone.isEmpty()) {
             lines.add("  Snapshot " + undone + " keeps the part of a later round that had arrived.");
         } else if (last.getSite() && last.getState().hasRunning() && asOf.isPresent()) {

@@ -22,12 +22,16 @@ abstract class RequestCommand extends MirrorAction {
         return succeeded ? 0 : 1;
     }
 
-    final void ask(Mirrors mirrors, List<String> names, MirrorRequest.Builder request) {
+    static void requireNotPaused(Mirrors mirrors, List<String> names) {
         for (String name : names) {
             if (require(mirrors, name).getPaused()) {
                 throw ErrorCode.INVALID_STATE.failure("The mirror is paused; first run 'ozone mirror resume %s'", name);
             }
         }
+    }
+
+    final void ask(Mirrors mirrors, List<String> names, MirrorRequest.Builder request) {
+        requireNotPaused(mirrors, names);
         names.forEach(
                 name -> mirrors.change(name, ChangeMirrorCommand.newBuilder().setRequest(request)));
     }

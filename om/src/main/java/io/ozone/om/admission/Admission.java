@@ -86,7 +86,7 @@ public final class Admission {
             case CREATE_DIRECTORY -> ready(paths.createDirectory(command));
             case RENAME_PATH -> ready(paths.rename(command));
             case DELETE_PATH -> ready(paths.delete(command));
-            case SET_READ_ONLY, RECORD_KEY_USE, REPORT_MIRROR, COPY_ROW -> ready(command);
+            case SET_READ_ONLY, RECORD_KEY_USE, REPORT_MIRROR, COPY_ROW, CLAIM_KEY -> ready(command);
             case CHANGE_IDENTITIES -> ready(changeIdentities(command));
             case SYNC_FILE -> ready(keys.syncFile(command));
             case RECOVER_LEASE -> ready(paths.recoverLease(command));
@@ -127,6 +127,7 @@ public final class Admission {
                     PURGE_KEYS,
                     PURGE_DIRECTORIES,
                     PURGE_SNAPSHOT,
+                    PURGE_SETTLED_KEYS,
                     CONTINUE_RESTORE,
                     SETTLE_NOTIFICATIONS,
                     CREATE_DELEGATION_TOKEN,

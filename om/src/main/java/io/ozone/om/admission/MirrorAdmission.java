@@ -44,13 +44,22 @@ final class MirrorAdmission {
 
     /** For every command. */
     static void checkCopier(OmCommand command) {
-        if (!command.hasMirror() && !command.hasReportMirror() && !command.hasCopySettings() && !command.hasCopyRow()) {
+        if (!command.hasMirror()
+                && !command.hasReportMirror()
+                && !command.hasCopySettings()
+                && !command.hasCopyRow()
+                && !command.hasClaimKey()) {
             return;
         }
         if (!command.getCaller().getGateway()) {
             throw new Refusal(ErrorCode.PERMISSION_DENIED, "Only an S3 gateway copies into a mirror");
         }
-        require(command.getMirror().getLease() != 0 || command.getReportMirror().getLease() != 0, "The lease is 0");
+        require(
+                command.getMirror().getLease() != 0
+                        || command.getMirror().getClaim() != 0
+                        || command.getReportMirror().getLease() != 0
+                        || command.getClaimKey().getClaim() != 0,
+                "The lease is 0");
         if (command.getMirror().hasSource()) {
             SourceVersion source = command.getMirror().getSource();
             require(Versions.isForeignId(source.getVersionId()), "The source's version id is too long, or not ASCII");
@@ -146,6 +155,10 @@ final class MirrorAdmission {
         require(
                 !change.hasRequest() || REQUESTS.contains(change.getRequest().getKind()),
                 "A mirror can be asked only for its promotion or its verification");
+        require(
+                !change.getReadThrough()
+                        || (change.getRequest().getKind() == MirrorPass.Kind.LAST && !change.getForce()),
+                "Reading through needs a request for the last pass, and excludes a forced promotion");
         return command;
     }
 

@@ -79,6 +79,9 @@ public final class ScheduledSnapshots implements PeriodicTasks.Task {
                             && Snapshots.find(rows, schedules.key(), name).isEmpty()) {
                         Bucket bucket =
                                 rows.get(OmTables.BUCKETS, schedules.key()).orElseThrow();
+                        if (bucket.getReadThrough() != 0) {
+                            break;
+                        }
                         due.add(CreateSnapshotCommand.newBuilder()
                                 .setVolume(bucket.getVolume())
                                 .setBucket(bucket.getName())

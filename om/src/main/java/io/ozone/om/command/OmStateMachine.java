@@ -37,8 +37,10 @@ import io.ozone.om.command.key.SyncFile;
 import io.ozone.om.command.key.TruncateFile;
 import io.ozone.om.command.mirror.CopyRow;
 import io.ozone.om.command.mirror.CreateMirror;
+import io.ozone.om.command.mirror.KeyClaims;
 import io.ozone.om.command.mirror.MirrorCommands;
 import io.ozone.om.command.mirror.MirroredTx;
+import io.ozone.om.command.mirror.UnsettledKeys;
 import io.ozone.om.command.notification.SettleNotifications;
 import io.ozone.om.command.path.CreateDirectory;
 import io.ozone.om.command.path.DeletePath;
@@ -200,6 +202,8 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.REPORT_MIRROR, OmCommand::getReportMirror, MirrorCommands::report)
                     .on(CommandCase.COPY_SETTINGS, MirrorCommands::copySettings)
                     .on(CommandCase.COPY_ROW, CopyRow::apply)
+                    .on(CommandCase.CLAIM_KEY, OmCommand::getClaimKey, KeyClaims::apply)
+                    .on(CommandCase.PURGE_SETTLED_KEYS, OmCommand::getPurgeSettledKeys, KeyClaims::purge)
                     .build();
 
     @Override
@@ -216,7 +220,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                 BucketIds.check(rows, command);
             }
             TreeTx tree = MirroredTx.around(new VersionIndex(rows), stamp, command);
-            OmReply reply = commands.apply(tree, stamp, command);
+            OmReply reply = UnsettledKeys.before(stored, command).orElseGet(() -> commands.apply(tree, stamp, command));
             tree.finish();
             rows.finish();
             return reply;
@@ -249,7 +253,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
             case COMPLETE_MULTIPART_UPLOAD, ABORT_MULTIPART_UPLOAD, DELETE_KEYS, DELETE_BUCKET, CONCAT_FILES -> true;
             case CREATE_SNAPSHOT, DELETE_SNAPSHOT, RESTORE_SNAPSHOT, SET_OWNER_QUOTA, SET_REMOTE -> true;
             case CONTINUE_REWRITE_PASS, TRANSITION_KEYS, REPLACE_BLOCKS -> true;
-            case CREATE_MIRROR, CHANGE_MIRROR, REPORT_MIRROR, COPY_SETTINGS -> true;
+            case CREATE_MIRROR, CHANGE_MIRROR, REPORT_MIRROR, COPY_SETTINGS, PURGE_SETTLED_KEYS -> true;
             case CREATE_KEY -> !command.getCreateKey().getSourceKey().isEmpty();
             default -> false;
         };

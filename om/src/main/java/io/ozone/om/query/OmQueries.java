@@ -7,6 +7,7 @@ import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.tree.TreeReader;
+import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.GetReadOnlyQuery;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmQuery;
@@ -65,6 +66,7 @@ public final class OmQueries {
         on(QueryCase.LIST_OWNER_QUOTAS, OmQuery::getListOwnerQuotas, new ListOwnerQuotas(pageSize)::answer);
         on(QueryCase.LIST_MIRRORS, OmQuery::getListMirrors, ListMirrors::mirrors);
         on(QueryCase.LIST_REMOTES, OmQuery::getListRemotes, ListMirrors::remotes);
+        on(QueryCase.GET_SETTLED_KEYS, OmQuery::getGetSettledKeys, SettledKeyQueries::answer);
         on(QueryCase.LIST_ROWS, OmQuery::getListRows, SiteQueries::rows);
         on(QueryCase.GET_SETTINGS, OmQuery::getGetSettings, SiteQueries::settings);
         on(QueryCase.SERVICE_LIST, OmQuery::getServiceList, new ServiceList(services)::answer);
@@ -91,7 +93,7 @@ public final class OmQueries {
             case GET_BUCKET_ACCESS, LIST_DIRECTORY, LIST_OPEN_FILES, LIST_SNAPSHOTS, LIST_CHANGES, PLAN_RESTORE -> true;
             case CHECK_ENTRIES, EXPLAIN_ACCESS, PLAN_UNIFICATION, PLAN_REWRITE, GET_BUCKET_REWRITE -> true;
             case GET_S3_SECRET, READ_IDENTITIES, GET_PRINCIPAL, LIST_OWNER_QUOTAS, LIST_MIRRORS, LIST_REMOTES -> true;
-            case LIST_ROWS, GET_SETTINGS -> true;
+            case LIST_ROWS, GET_SETTINGS, GET_SETTLED_KEYS -> true;
             case LOOKUP_KEY ->
                 !query.getLookupKey().getVersionId().isEmpty()
                         || query.getMirror().getSnapshot() != 0
@@ -113,6 +115,7 @@ public final class OmQueries {
     public OmAnswer answer(Reader reader, OmQuery query, BiConsumer<Reader, OmQuery> authorization) {
         TreeReader rows = new TreeReader(new BeforeRestore(reader));
         OmQuery followed = BucketLinks.follow(rows, query);
+        Bucket bucket = rows.lastBucket();
         if (query.getMirror().getSnapshot() != 0) {
             authorization.accept(rows.stored(), followed);
             return answerFromStored(SiteQueries.hidden(rows.stored(), followed), followed);
@@ -123,6 +126,9 @@ public final class OmQueries {
         }
         authorization.accept(rows.stored(), followed);
         BucketIds.check(rows.stored(), followed);
+        if (bucket != null && bucket.getReadThrough() != 0) {
+            SettledKeyQueries.requireSettled(rows, bucket, followed);
+        }
         OmAnswer answer = handlers.get(query.getQueryCase()).answer(rows, followed);
         if (!needsSnapshot(query)) {
             // The bucket may have been replaced while its rows were read.

@@ -149,6 +149,7 @@ final class Rules {
         on(CommandCase.REPORT_MIRROR, Who.ADMINISTRATORS);
         on(CommandCase.COPY_SETTINGS, Who.ADMINISTRATORS);
         on(CommandCase.COPY_ROW, Who.ADMINISTRATORS);
+        on(CommandCase.CLAIM_KEY, Who.ADMINISTRATORS);
 
         on(CommandCase.DELETE_OPEN_KEYS, Who.OM_ITSELF);
         on(CommandCase.END_BLOCK_LEASES, Who.OM_ITSELF);
@@ -157,6 +158,7 @@ final class Rules {
         on(CommandCase.PURGE_KEYS, Who.OM_ITSELF);
         on(CommandCase.PURGE_DIRECTORIES, Who.OM_ITSELF);
         on(CommandCase.PURGE_SNAPSHOT, Who.OM_ITSELF);
+        on(CommandCase.PURGE_SETTLED_KEYS, Who.OM_ITSELF);
         on(CommandCase.CONTINUE_RESTORE, Who.OM_ITSELF);
         on(CommandCase.SETTLE_NOTIFICATIONS, Who.OM_ITSELF);
         on(CommandCase.CREATE_DELEGATION_TOKEN, Who.OM_ITSELF);
@@ -223,6 +225,7 @@ final class Rules {
         on(QueryCase.LIST_REMOTES, Who.ADMINISTRATORS);
         on(QueryCase.LIST_ROWS, Who.ADMINISTRATORS);
         on(QueryCase.GET_SETTINGS, Who.ADMINISTRATORS);
+        on(QueryCase.GET_SETTLED_KEYS, Who.ADMINISTRATORS);
         on(QueryCase.LIST_OPEN_FILES, Who.READING_ADMINISTRATORS);
         on(QueryCase.RENEW_LEASES, Who.EVERYBODY);
         on(QueryCase.GET_SPACE, Who.EVERYBODY);

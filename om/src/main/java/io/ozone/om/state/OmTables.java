@@ -26,6 +26,7 @@ import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.RewriteBacklog;
 import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.S3Secret;
+import io.ozone.wire.om.SettledKey;
 import io.ozone.wire.om.SharedBlock;
 import io.ozone.wire.om.SnapshotRestore;
 import io.ozone.wire.om.SnapshotRow;
@@ -185,6 +186,10 @@ public final class OmTables {
     public static final Table<String, Mirror> MIRRORS =
             new Table<>("mirrorTable", Codec.TEXT, Codec.message(Mirror.parser()));
 
+    /** {@link ReadThrough#row} → whether the key is settled, or which gateway copies it. */
+    public static final Table<String, SettledKey> SETTLED_KEYS =
+            new Table<>("settledKeyTable", Codec.TEXT, Codec.message(SettledKey.parser()));
+
     /** /volume/bucket/follower → the hidden snapshots that the bucket keeps for a mirror. */
     public static final Table<String, Follower> FOLLOWERS =
             new Table<>("followerTable", Codec.TEXT, Codec.message(Follower.parser()));
@@ -274,6 +279,7 @@ public final class OmTables {
                     MIRRORS,
                     FOLLOWERS,
                     VERSION_IDS,
+                    SETTLED_KEYS,
                     META));
 
     private OmTables() {}

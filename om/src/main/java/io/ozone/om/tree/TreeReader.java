@@ -30,6 +30,11 @@ public class TreeReader implements Reader {
         return stored;
     }
 
+    /** The bucket whose row was read last; null = none was, or it does not exist. */
+    public Bucket lastBucket() {
+        return last;
+    }
+
     @Override
     public <K, V> Optional<V> get(Table<K, V> table, K key) {
         if (table == OmTables.BUCKETS) {

@@ -2,6 +2,7 @@ package io.ozone.s3.mirror;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.util.Objects;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -14,6 +15,15 @@ public final class Failures {
 
     public static String describe(Throwable failure) {
         return Ascii.truncate(text(failure), LONGEST, "...");
+    }
+
+    /** For a client, whatever the source has answered. Clients must not learn the source's address. */
+    public static OzoneException unavailable(String bucket, Throwable failure) {
+        return new OzoneException(
+                ErrorCode.UNREACHABLE,
+                "Bucket " + bucket + " reads through to another store, which has not delivered what this request needs."
+                        + " Repeat the request; if that fails, an administrator should check 'ozone mirror status'",
+                failure);
     }
 
     private static String text(Throwable failure) {

@@ -85,7 +85,7 @@ final class KeyWalk {
         };
     }
 
-    private static Version versionOf(KeyVersion listed) {
+    static Version versionOf(KeyVersion listed) {
         return new Version(
                 listed.key().name(),
                 listed.key().versionId(),

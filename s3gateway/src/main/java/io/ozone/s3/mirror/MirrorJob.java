@@ -1,7 +1,6 @@
 package io.ozone.s3.mirror;
 
 import io.ozone.client.UploadPage;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.configuration.DefaultEncryption;
 import io.ozone.s3.encryption.ObjectEncryption;
@@ -12,18 +11,12 @@ import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorFinding;
 import io.ozone.wire.om.MirrorPass;
 import io.ozone.wire.om.MirrorState;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.Bucket;
-import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Runs the next pass of a mirror that follows a bucket through S3. */
 public final class MirrorJob {
-    private static final int SAMPLED_KEYS = 1_000;
-
     /** What the jobs of a gateway share. */
     public record Means(OzoneObjectStore store, ObjectEncryption encryption, Clock clock) {}
 
@@ -40,7 +33,9 @@ public final class MirrorJob {
     }
 
     public void run(S3Client s3, ExecutorService workers) throws InterruptedException {
-        if (runPass(s3, workers).getKind() == MirrorPass.Kind.SURVEY) {
+        if (mirror.getSwitchedMillis() != 0) {
+            new SettlingPass(means, lease).run(s3, workers);
+        } else if (runPass(s3, workers).getKind() == MirrorPass.Kind.SURVEY) {
             runPass(s3, workers);
         }
     }
@@ -55,11 +50,17 @@ public final class MirrorJob {
         boolean verifies = kind == MirrorPass.Kind.VERIFY || kind == MirrorPass.Kind.VERIFY_BYTES;
         SourceSettings settings = new SourceSettings(s3, mirror.getSourceBucket());
         SourceListing source = new SourceListing(s3, mirror.getSourceBucket(), settings.hasVersions());
-        requireSameBucket(s3, new KeyWalk(source, KeyWalk.listingOf(store, bucket), ""));
+        long created = SourceIdentity.requireSame(s3, mirror, source, store);
         if (!verifies) {
             settings.applyTo(store, bucket);
         }
-        lease.change(state -> state.clearObstacle().clearLostSettings().addAllLostSettings(settings.lost()));
+        boolean isFileTree = source.forOneWalk() instanceof DirectoryListing;
+        lease.change(state -> state.clearObstacle()
+                .setSourceCreatedMillis(created)
+                .setHasSettings(state.getHasSettings() || !verifies)
+                .setFileTree(isFileTree)
+                .clearLostSettings()
+                .addAllLostSettings(settings.lost()));
         PassRun pass = lease.continuePass(begun, MirrorState.Builder::setRunning);
         KeyWalk.Listing local =
                 kind == MirrorPass.Kind.SURVEY ? KeyWalk.Listing.EMPTY : KeyWalk.listingOf(store, bucket);
@@ -92,7 +93,7 @@ public final class MirrorJob {
                 .build();
     }
 
-    private static void end(MirrorState.Builder state, MirrorPass done) {
+    static void end(MirrorState.Builder state, MirrorPass done) {
         state.clearRunning().setLatest(done.toBuilder().clearFindings());
         if (done.getKind() == MirrorPass.Kind.COPY || done.getKind() == MirrorPass.Kind.LAST) {
             state.setCopied(done);
@@ -119,43 +120,6 @@ public final class MirrorJob {
                 new VersionCopy(source, target, means.encryption(), rule, pace),
                 kind == MirrorPass.Kind.LAST,
                 means.clock());
-    }
-
-    /** A mirror of an empty new bucket of the same name would delete all its keys. */
-    private void requireSameBucket(S3Client s3, KeyWalk keys) {
-        long created = findCreation(s3);
-        long known = mirror.getState().getSourceCreatedMillis();
-        // AWS also changes the date when a bucket's policy is changed.
-        if (known != 0 && known != created && !startsAlike(keys)) {
-            throw ErrorCode.INVALID_STATE.failure(
-                    "Bucket %s has another creation date and other keys at the source, so it may be another one. 'ozone mirror resume %s --accept-source' follows it, and deletes what it lacks",
-                    mirror.getSourceBucket(), mirror.getBucket());
-        }
-        lease.change(state -> state.setSourceCreatedMillis(created));
-    }
-
-    private static boolean startsAlike(KeyWalk keys) {
-        return Stream.generate(keys::next)
-                .limit(SAMPLED_KEYS)
-                .takeWhile(Optional::isPresent)
-                .anyMatch(key -> key.orElseThrow().isEqual());
-    }
-
-    /** 0 = the remote's key can't see the bucket in a listing. */
-    private long findCreation(S3Client s3) {
-        try {
-            return s3.listBucketsPaginator(request -> request.prefix(mirror.getSourceBucket())).buckets().stream()
-                    .filter(bucket -> bucket.name().equals(mirror.getSourceBucket()) && bucket.creationDate() != null)
-                    .map(Bucket::creationDate)
-                    .mapToLong(time -> time.toEpochMilli())
-                    .findFirst()
-                    .orElse(0);
-        } catch (S3Exception e) {
-            if (e.statusCode() != 403) {
-                throw e;
-            }
-            return 0;
-        }
     }
 
     /** They are what is left of versions that the source has deleted during their copy. */

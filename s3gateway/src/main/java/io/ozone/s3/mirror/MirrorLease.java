@@ -94,6 +94,11 @@ public final class MirrorLease {
         return request() != 0 && mirror.getRequest().getKind() == kind;
     }
 
+    /** Whether clients wait for the last pass. Those of a bucket that reads through are switched over already. */
+    private boolean holdsClientsBack() {
+        return isAskedFor(MirrorPass.Kind.LAST) && mirror.getSwitchedMillis() == 0;
+    }
+
     public MirrorPass.Builder newPass(MirrorPass.Kind kind) {
         return MirrorPass.newBuilder().setKind(kind).setBegunMillis(clock.millis());
     }
@@ -120,7 +125,7 @@ public final class MirrorLease {
     /** Runs a job, and then gives the lease back. The state names what has stopped the job. */
     public void run(Work job) {
         try {
-            if (isAskedFor(MirrorPass.Kind.LAST) && mirror.getLease() != 0) {
+            if (holdsClientsBack() && mirror.getLease() != 0) {
                 throw ErrorCode.NOT_READY.failure("The gateway that ran the last pass has stopped");
             }
             job.run();
@@ -147,7 +152,7 @@ public final class MirrorLease {
         }
         leavePass(stopped -> stopped.setObstacle(obstacle));
         // Clients may write to the source again after this, so the promotion must not continue by itself.
-        if (isAskedFor(MirrorPass.Kind.LAST)) {
+        if (holdsClientsBack()) {
             state.setAnswered(
                     newPass(MirrorPass.Kind.LAST).setRequest(request()).setFailure(obstacle));
             if (state.getRunning().getKind() == MirrorPass.Kind.LAST) {

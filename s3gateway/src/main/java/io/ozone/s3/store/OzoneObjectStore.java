@@ -60,9 +60,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Maps S3 buckets to the buckets of one Ozone volume. The gateway creates the volume, as its own user, with the first
@@ -72,11 +74,13 @@ public final class OzoneObjectStore implements ObjectStore {
     /** AWS SDKs close a connection after 30 s without a byte; the error response must come sooner. */
     private static final String LONGEST_WAIT = "25s";
 
+    /** What the stores of all users have in common. */
+    private record Shared(BucketLayout layout, SmallBlocks smallBlocks, SettlingCalls calls) {}
+
     private final OzoneClient gateway;
     private final OzoneClient client;
     private final String volume;
-    private final BucketLayout layout;
-    private final SmallBlocks smallBlocks;
+    private final Shared shared;
     private final ToLongFunction<String> bucketIds;
     private final Predicate<String> withSnapshots;
 
@@ -84,15 +88,13 @@ public final class OzoneObjectStore implements ObjectStore {
             OzoneClient gateway,
             OzoneClient client,
             String volume,
-            BucketLayout layout,
-            SmallBlocks smallBlocks,
+            Shared shared,
             ToLongFunction<String> bucketIds,
             Predicate<String> withSnapshots) {
         this.gateway = gateway;
         this.client = client;
         this.volume = volume;
-        this.layout = layout;
-        this.smallBlocks = smallBlocks;
+        this.shared = shared;
         this.bucketIds = bucketIds;
         this.withSnapshots = withSnapshots;
     }
@@ -114,8 +116,10 @@ public final class OzoneObjectStore implements ObjectStore {
                 client,
                 client,
                 settings.get(S3Settings.VOLUME_NAME),
-                settings.get(S3Settings.DEFAULT_BUCKET_LAYOUT),
-                new SmallBlocks(settings.get(ClientSettings.VERIFY_CHECKSUM) ? cacheBytes : 0),
+                new Shared(
+                        settings.get(S3Settings.DEFAULT_BUCKET_LAYOUT),
+                        new SmallBlocks(settings.get(ClientSettings.VERIFY_CHECKSUM) ? cacheBytes : 0),
+                        new SettlingCalls()),
                 bucket -> 0,
                 bucket -> false);
     }
@@ -130,6 +134,11 @@ public final class OzoneObjectStore implements ObjectStore {
         return gateway;
     }
 
+    /** For the stores of all users, before the first request. {@link #close} closes the sources. */
+    public void readThrough(Sources sources) {
+        shared.calls.use(sources);
+    }
+
     public Mirrors mirrors() {
         return gateway.mirrors(volume);
     }
@@ -137,34 +146,33 @@ public final class OzoneObjectStore implements ObjectStore {
     /** The same store for the copier of a mirror, which acts as the bucket's owner. Cheap; do not close it. */
     public ObjectStore mirroring(String owner, MirrorWrite write) {
         return new OzoneObjectStore(
-                gateway, gateway.as(owner).mirroring(write), volume, layout, smallBlocks, bucketIds, withSnapshots);
+                gateway, gateway.as(owner).mirroring(write), volume, shared, bucketIds, withSnapshots);
     }
 
     @Override
     public ObjectStore as(String user) {
-        return new OzoneObjectStore(gateway, gateway.as(user), volume, layout, smallBlocks, bucketIds, withSnapshots);
+        return new OzoneObjectStore(gateway, gateway.as(user), volume, shared, bucketIds, withSnapshots);
     }
 
     @Override
     public ObjectStore forRequest(RequestOrigin request) {
-        return new OzoneObjectStore(
-                gateway, client.madeFor(request), volume, layout, smallBlocks, bucketIds, withSnapshots);
+        return new OzoneObjectStore(gateway, client.madeFor(request), volume, shared, bucketIds, withSnapshots);
     }
 
     @Override
     public ObjectStore basedOn(long generation) {
-        return new OzoneObjectStore(
-                gateway, client.basedOn(generation), volume, layout, smallBlocks, bucketIds, withSnapshots);
+        SettlingCalls.requireLocal(generation);
+        return new OzoneObjectStore(gateway, client.basedOn(generation), volume, shared, bucketIds, withSnapshots);
     }
 
     @Override
     public ObjectStore boundTo(ToLongFunction<String> ids) {
-        return new OzoneObjectStore(gateway, client, volume, layout, smallBlocks, ids, withSnapshots);
+        return new OzoneObjectStore(gateway, client, volume, shared, ids, withSnapshots);
     }
 
     @Override
     public ObjectStore expectingSnapshots(Predicate<String> buckets) {
-        return new OzoneObjectStore(gateway, client, volume, layout, smallBlocks, bucketIds, buckets);
+        return new OzoneObjectStore(gateway, client, volume, shared, bucketIds, buckets);
     }
 
     @Override
@@ -217,7 +225,7 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public void createBucket(String bucket, List<BucketConfiguration> configurations) {
-        createBucket(bucket, BucketOptions.DEFAULT.withLayout(layout).withConfigurations(configurations));
+        createBucket(bucket, BucketOptions.DEFAULT.withLayout(shared.layout).withConfigurations(configurations));
     }
 
     @Override
@@ -343,13 +351,17 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public KeyInfo put(String bucket, String key, ByteBuffer data, PutOptions options, Supplier<String> etag) {
-        return keysOf(bucket).put(key, data, options, etag);
+        return shared.calls.change(bucket, key, () -> keysOf(bucket).put(key, data.duplicate(), options, etag));
     }
 
     @Override
     public Optional<KeyInfo> share(KeyInfo source, String key, PutOptions options) {
+        if (source.generation() == Sources.GENERATION) {
+            return Optional.empty();
+        }
         try {
-            return Optional.of(keysOf(source.bucket()).share(source, key, options));
+            return Optional.of(shared.calls.change(
+                    source.bucket(), key, () -> keysOf(source.bucket()).share(source, key, options)));
         } catch (OzoneException e) {
             if (e.code() == ErrorCode.BLOCKS_NOT_SHARED) {
                 return Optional.empty();
@@ -360,6 +372,8 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public void rename(KeyInfo source, String key, long replacedGeneration, String token, String owner) {
+        SettlingCalls.requireLocal(source.generation());
+        SettlingCalls.requireLocal(replacedGeneration);
         keysOf(source.bucket()).rename(source, key, replacedGeneration, token, owner);
     }
 
@@ -370,65 +384,83 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public Writer write(String bucket, String key, PutOptions options) {
-        return new StreamWriter(keysOf(bucket).put(key, options));
+        KeyOutputStream stream =
+                shared.calls.change(bucket, key, () -> keysOf(bucket).put(key, options));
+        return new StreamWriter(stream, failure -> shared.calls.prepareRepetition(bucket, key, failure));
     }
 
     @Override
     public KeyInfo head(String bucket, String key, String versionId) {
-        return keysOf(bucket).head(key, versionId);
+        return shared.calls.read(bucket, key, versionId, () -> keysOf(bucket).head(key, versionId));
     }
 
     @Override
     public KeyInfo lookup(String bucket, String key, String versionId, ReadRange range) {
-        return keysOf(bucket).lookup(key, versionId, range);
+        return shared.calls.read(bucket, key, versionId, () -> keysOf(bucket).lookup(key, versionId, range));
     }
 
     @Override
     public Reader read(KeyInfo key, long offset, long length) {
-        return smallBlocks.read(
+        if (key.generation() == Sources.GENERATION) {
+            return shared.calls.open(key, offset, length);
+        }
+        return shared.smallBlocks.read(
                 key, offset, length, () -> new StreamReader(keysOf(key.bucket()).getStored(key, offset, length)));
     }
 
     @Override
     public Deletion delete(String bucket, String key, DeleteOptions options) {
-        return keysOf(bucket).delete(key, options);
+        return shared.calls.change(bucket, key, () -> keysOf(bucket).delete(key, options));
     }
 
     @Override
     public String setTags(String bucket, String key, String versionId, Map<String, String> tags) {
-        return keysOf(bucket).setTags(key, versionId, tags);
+        return shared.calls.change(bucket, key, () -> keysOf(bucket).setTags(key, versionId, tags));
     }
 
     @Override
     public String setAcl(String bucket, String key, String versionId, String acl) {
-        return keysOf(bucket).setMetadata(key, versionId, ACL_METADATA, acl);
+        return shared.calls.change(bucket, key, () -> keysOf(bucket).setMetadata(key, versionId, ACL_METADATA, acl));
     }
 
     @Override
     public void setLock(String bucket, String key, String versionId, KeyLock change, boolean bypassGovernance) {
-        keysOf(bucket).setLock(key, versionId, change, bypassGovernance);
+        shared.calls.change(bucket, key, () -> {
+            keysOf(bucket).setLock(key, versionId, change, bypassGovernance);
+            return key;
+        });
     }
 
     @Override
     public DeleteResult deleteAll(
             String bucket, List<String> keys, List<VersionName> versions, boolean bypassGovernance) {
-        return keysOf(bucket).deleteAll(keys, versions, bypassGovernance);
+        return shared.calls.changeAll(
+                bucket,
+                () -> Stream.concat(keys.stream(), versions.stream().map(VersionName::key))
+                        .toList(),
+                () -> keysOf(bucket).deleteAll(keys, versions, bypassGovernance));
     }
 
     @Override
     public KeyPage list(String bucket, String prefix, String startAfter, String delimiter, int limit) {
-        return keysOf(bucket).list(prefix, startAfter, delimiter, limit);
+        return shared.calls.list(
+                bucket,
+                () -> keysOf(bucket).list(prefix, startAfter, delimiter, limit),
+                source -> source.list(prefix, startAfter, delimiter, limit));
     }
 
     @Override
     public VersionPage listVersions(
             String bucket, String prefix, String keyMarker, String versionIdMarker, String delimiter, int limit) {
-        return keysOf(bucket).listVersions(prefix, keyMarker, versionIdMarker, delimiter, limit);
+        return shared.calls.list(
+                bucket,
+                () -> keysOf(bucket).listVersions(prefix, keyMarker, versionIdMarker, delimiter, limit),
+                source -> source.listVersions(prefix, keyMarker, versionIdMarker, delimiter, limit));
     }
 
     @Override
     public BegunUpload createUpload(String bucket, String key, UploadOptions options) {
-        return keysOf(bucket).createUpload(key, options);
+        return shared.calls.change(bucket, key, () -> keysOf(bucket).createUpload(key, options));
     }
 
     @Override
@@ -480,6 +512,7 @@ public final class OzoneObjectStore implements ObjectStore {
     /** Closes the connections of all users. */
     @Override
     public void close() {
+        shared.calls.close();
         gateway.close();
     }
 
@@ -512,15 +545,23 @@ public final class OzoneObjectStore implements ObjectStore {
     }
 
     private static final class StreamWriter extends StreamSink implements Writer {
-        StreamWriter(KeyOutputStream stream) {
+        private final Consumer<Exception> onFailure;
+
+        StreamWriter(KeyOutputStream stream, Consumer<Exception> onFailure) {
             super(stream);
+            this.onFailure = onFailure;
         }
 
         @Override
         public KeyInfo commit(String etag, Map<String, String> metadata) throws IOException {
             stream.setEtag(etag);
             stream.setMetadata(metadata);
-            stream.close();
+            try {
+                stream.close();
+            } catch (IOException | OzoneException e) {
+                onFailure.accept(e);
+                throw e;
+            }
             return stream.info();
         }
     }

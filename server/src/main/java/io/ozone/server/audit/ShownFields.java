@@ -82,6 +82,7 @@ final class ShownFields {
             "request",
             "accepted_losses",
             "accepts_source",
+            "read_through",
             "reverse",
             "site",
             "round",

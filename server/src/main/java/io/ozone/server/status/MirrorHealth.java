@@ -64,7 +64,9 @@ public record MirrorHealth(
     public static MirrorHealth of(Mirror mirror, long nowMillis) {
         MirrorState reported = mirror.getState();
         Optional<MirrorPass> copied = Optional.of(reported.getCopied()).filter(any -> reported.hasCopied());
-        Optional<Long> lag = copied.map(pass -> Math.max(0, nowMillis - pass.getBegunMillis()));
+        // Such a bucket shows all that its source has, however long its last pass takes.
+        boolean readsThrough = mirror.getSwitchedMillis() != 0;
+        Optional<Long> lag = copied.map(pass -> readsThrough ? 0 : Math.max(0, nowMillis - pass.getBegunMillis()));
         // Just before the next pass ends, both passes have gone by.
         Optional<Long> limit = copied.map(
                 pass -> 2 * Math.max(0, pass.getReportedMillis() - pass.getBegunMillis()) + SLACK.toMillis());

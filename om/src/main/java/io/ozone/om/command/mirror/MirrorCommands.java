@@ -54,7 +54,8 @@ public final class MirrorCommands {
 
     /** A restore can bring back a mirror that was promoted, and whose source has been emptied since. */
     public static void pauseAll(Tx tx) {
-        all(tx).forEach(mirror -> store(tx, restarted(mirror).setPaused(true)));
+        all(tx).forEach(mirror ->
+                store(tx, restarted(mirror).setPaused(true).setRestored(mirror.getSwitchedMillis() != 0)));
     }
 
     static List<Mirror> all(Reader rows) {
@@ -67,11 +68,16 @@ public final class MirrorCommands {
         return all;
     }
 
-    /** Clients may write to the source again after an interrupted promotion, so it must not continue by itself. */
+    /**
+     * Clients may write to the source again after an interrupted promotion, so it must not continue by itself. A bucket
+     * that reads through has its clients already.
+     */
     private static Mirror.Builder restarted(Mirror mirror) {
         Mirror.Builder restarted = mirror.toBuilder().clearLease().setDue(true);
         restarted.getStateBuilder().clearObstacle();
-        return mirror.getRequest().getKind() == MirrorPass.Kind.LAST ? restarted.clearRequest() : restarted;
+        return mirror.getRequest().getKind() == MirrorPass.Kind.LAST && mirror.getSwitchedMillis() == 0
+                ? restarted.clearRequest()
+                : restarted;
     }
 
     public static OmReply change(Tx tx, Stamp stamp, ChangeMirrorCommand command) {
@@ -79,8 +85,19 @@ public final class MirrorCommands {
         if (command.getForce()) {
             return Promotion.force(tx, stamp, mirror);
         }
+        if (command.getReadThrough()) {
+            Promotion.readThrough(tx, stamp, mirror);
+        }
+        if (mirror.getSwitchedMillis() != 0
+                && command.hasRequest()
+                && command.getRequest().getKind() != MirrorPass.Kind.LAST) {
+            throw new Refusal(
+                    ErrorCode.INVALID_STATE,
+                    "Bucket " + command.getBucket() + " takes writes, so it can't be compared with its source any more."
+                            + " 'ozone mirror status' shows what is not copied");
+        }
         if (command.hasPaused()) {
-            mirror.setPaused(command.getPaused());
+            mirror.setPaused(command.getPaused()).setRestored(mirror.getRestored() && command.getPaused());
         }
         if (command.hasBytesPerSecond()) {
             mirror.setBytesPerSecond(command.getBytesPerSecond());

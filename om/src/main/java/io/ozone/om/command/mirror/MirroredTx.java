@@ -9,6 +9,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.site.Portable;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.ReadThrough;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
@@ -29,14 +30,21 @@ import org.jspecify.annotations.Nullable;
  * Lets only the gateway with a mirror's lease change the mirror's keys, and makes the version that it stores a copy of
  * the source's. So the commands for keys need not know of mirrors.
  *
+ * <p>In a bucket that reads through, the holder of a key's claim takes the place of the lease's holder, and gateways
+ * change the keys that are settled.
+ *
  * @param write the default instance = the command is not the copier's
  */
-public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
+public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write, boolean isOfGateway) implements Tx {
     /** The transaction of a command. */
     public static TreeTx around(Tx stored, Stamp stamp, OmCommand command) {
         // No path leads to purged rows, and CopySettings checks its lease itself.
         boolean isExempt = command.hasPurgeDirectories() || command.hasCopySettings();
-        Tx guarded = new MirroredTx(FollowedIdentities.around(stored, command), stamp, command.getMirror());
+        Tx guarded = new MirroredTx(
+                FollowedIdentities.around(stored, command),
+                stamp,
+                command.getMirror(),
+                command.getCaller().getGateway());
         TreeTx tree = new TreeTx(isExempt ? stored : guarded, stamp);
         if (command.getMirror().getSite()) {
             tree.leaveDirectories();
@@ -61,14 +69,13 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
     public <K, V> void put(Table<K, V> table, K key, V value) {
         V stored = value;
         if (hasVersions(table)) {
-            requireWriter((String) key);
+            requireKeyWriter(table, (String) key);
             if (write.hasSource() && !Directories.isDirectory((Key) value)) {
                 stored = (V) asAtSource((String) key, OmTables.KEYS.equals(table), (Key) value);
             }
-        } else if (OmTables.OPEN_KEYS.equals(table)
-                || OmTables.UPLOADS.equals(table)
-                || OmTables.PARTS.equals(table)
-                || isCopiedSetting(table, key)) {
+        } else if (OmTables.OPEN_KEYS.equals(table) || OmTables.UPLOADS.equals(table) || OmTables.PARTS.equals(table)) {
+            requireKeyWriter(table, (String) key);
+        } else if (isCopiedSetting(table, key)) {
             requireWriter((String) key);
         } else if (OmTables.SNAPSHOT_RESTORES.equals(table)) {
             requireWriter(key + "/");
@@ -93,7 +100,9 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
 
     @Override
     public <K, V> void delete(Table<K, V> table, K key) {
-        if (hasVersions(table) || isCopiedSetting(table, key)) {
+        if (hasVersions(table)) {
+            requireKeyWriter(table, (String) key);
+        } else if (isCopiedSetting(table, key)) {
             requireWriter((String) key);
         } else if (OmTables.BUCKETS.equals(table)) {
             requireWriter(key + "/");
@@ -102,7 +111,7 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
     }
 
     private boolean isCopier() {
-        return write.getLease() != 0;
+        return write.getLease() != 0 || write.getClaim() != 0;
     }
 
     /** The owner of an import may change settings too, such as the policy. A site's next round would undo that. */
@@ -137,13 +146,30 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write) implements Tx {
         return shown.build();
     }
 
-    private void requireWriter(String row) {
+    /** {@link UnsettledKeys} has checked the commands that it knows. This check also covers any other. */
+    private void requireKeyWriter(Table<?, ?> table, String row) {
         // The log of a release before 0.3 can have a command that stores a row without a name.
         if (row.isEmpty()) {
             return;
         }
         String bucketRow = Rows.bucketOf(row);
-        if (isCopier()) {
+        Optional<Bucket> readsThrough = ReadThrough.find(tx, bucketRow);
+        if (readsThrough.isEmpty() || isCopier() || !isOfGateway) {
+            requireWriter(row);
+        } else if (hasVersions(table)) {
+            String keyRow = OmTables.KEYS.equals(table) ? row : Rows.keyOfVersion(row);
+            ReadThrough.requireSettled(tx, readsThrough.get(), keyRow.substring(bucketRow.length() + 1));
+        }
+    }
+
+    private void requireWriter(String row) {
+        String bucketRow = Rows.bucketOf(row);
+        Optional<Bucket> readsThrough = ReadThrough.find(tx, bucketRow);
+        if (write.getClaim() != 0) {
+            KeyClaims.require(tx, bucketRow, write.getClaimedKey(), write.getClaim());
+        } else if (readsThrough.isPresent()) {
+            throw ReadThrough.unavailable(readsThrough.get());
+        } else if (isCopier()) {
             MirrorCommands.requireLease(tx, bucketRow, write.getLease());
         } else if (tx.get(OmTables.BUCKETS, bucketRow)
                 .filter(Bucket::getMirrored)

@@ -1,5 +1,6 @@
 package io.ozone.om.command.mirror;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.kv.Tx;
 import io.ozone.om.command.snapshot.Followers;
@@ -7,9 +8,11 @@ import io.ozone.om.command.snapshot.PurgeSnapshot;
 import io.ozone.om.command.snapshot.RestoreSnapshot;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorOrBuilder;
 import io.ozone.wire.om.OmReply;
 import java.util.Optional;
@@ -38,12 +41,44 @@ final class Promotion {
         return RestoreSnapshot.begin(tx, stamp, bucket(tx, mirror), lastRound.get(), "");
     }
 
+    /** Gives the bucket to the clients. The mirror continues, for the keys that are not settled. */
+    static void readThrough(Tx tx, Stamp stamp, Mirror.Builder mirror) {
+        if (mirror.getSite() || MirrorNames.isOfAllBuckets(mirror)) {
+            throw new Refusal(
+                    ErrorCode.NOT_IMPLEMENTED,
+                    "Reading through is implemented only for single buckets of a remote without --site. Promote "
+                            + row(mirror) + " without --read-through");
+        }
+        if (mirror.getState().getFileTree()) {
+            throw new Refusal(
+                    ErrorCode.NOT_IMPLEMENTED,
+                    "Reading through is not implemented for a source that lists keys in another order than S3. Promote "
+                            + row(mirror) + " without --read-through");
+        }
+        // From here on, the settings belong to the clients too.
+        if (!mirror.getState().getHasSettings()) {
+            throw new Refusal(
+                    ErrorCode.INVALID_STATE,
+                    "No gateway has copied the settings of " + row(mirror) + " yet; see 'ozone mirror status'");
+        }
+        if (mirror.getSwitchedMillis() == 0) {
+            mirror.setSwitchedMillis(stamp.timeMillis());
+            tx.put(
+                    OmTables.BUCKETS,
+                    row(mirror),
+                    bucket(tx, mirror).toBuilder().setReadThrough(stamp.index()).build());
+        }
+    }
+
     private static void end(Tx tx, MirrorOrBuilder mirror) {
         if (!MirrorNames.isOfAllBuckets(mirror)) {
             tx.put(
                     OmTables.BUCKETS,
                     row(mirror),
-                    bucket(tx, mirror).toBuilder().clearMirrored().build());
+                    bucket(tx, mirror).toBuilder()
+                            .clearMirrored()
+                            .clearReadThrough()
+                            .build());
         }
         tx.delete(OmTables.MIRRORS, row(mirror));
     }

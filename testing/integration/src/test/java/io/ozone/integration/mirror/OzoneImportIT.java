@@ -12,7 +12,10 @@ import io.ozone.harness.Invocation;
 import io.ozone.integration.security.SecureS3;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.wire.om.ChangeMirrorCommand;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.MirrorPass;
+import io.ozone.wire.om.MirrorRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -135,6 +138,28 @@ final class OzoneImportIT extends ImportContract {
         mirror("promote late-new");
 
         assertEqual("late", "late-new");
+    }
+
+    @Test
+    void aSecureClusterReadsThroughToAnEncryptedObject() {
+        source.createBucket(request -> request.bucket("through"));
+        String copy = follow("through");
+        mirror("pause " + copy);
+        source.putObject(
+                request -> request.bucket("through").key("key").serverSideEncryption(ServerSideEncryption.AES256),
+                RequestBody.fromString("text"));
+        client.mirrors("s3v")
+                .change(
+                        copy,
+                        ChangeMirrorCommand.newBuilder()
+                                .setRequest(MirrorRequest.newBuilder().setKind(MirrorPass.Kind.LAST))
+                                .setReadThrough(true));
+
+        assertEqual("through", copy);
+        mirror("resume " + copy);
+        await().atMost(LONGEST_WAIT)
+                .until(() -> client.mirrors("s3v").find(copy).isEmpty());
+        assertThat(client.bucket("s3v", copy).head("key").isEncrypted()).isTrue();
     }
 
     @Test

@@ -1,0 +1,193 @@
+package io.ozone.om.command.mirror;
+
+import io.ozone.kv.Tx;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.ReadThrough;
+import io.ozone.om.state.Rows;
+import io.ozone.om.state.Versions;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.CommitKeyCommand;
+import io.ozone.wire.om.Condition;
+import io.ozone.wire.om.CreateKeyCommand;
+import io.ozone.wire.om.DeleteKeyCommand;
+import io.ozone.wire.om.DeleteKeysCommand;
+import io.ozone.wire.om.DeletedKey;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Keeps commands from judging the rows of a key that is not settled. A command whose result does not depend on the
+ * key's state settles the key itself; any other is refused until a gateway has copied the key.
+ */
+public final class UnsettledKeys {
+    private final Tx tx;
+    private final OmCommand whole;
+    private final Bucket bucket;
+
+    private UnsettledKeys(Tx tx, OmCommand whole, Bucket bucket) {
+        this.tx = tx;
+        this.whole = whole;
+        this.bucket = bucket;
+    }
+
+    /**
+     * @param tx should remember the rows of buckets, so that other buckets pay for no further read
+     * @return the reply, if nothing is left for the command to do
+     */
+    public static Optional<OmReply> before(Tx tx, OmCommand whole) {
+        String bucketRow = bucketOf(whole);
+        if (bucketRow.isEmpty()) {
+            return Optional.empty();
+        }
+        if (whole.getMirror().getClaim() != 0) {
+            // Also for a command that stores nothing: the upload that it aborts may be a client's by now.
+            KeyClaims.require(
+                    tx,
+                    bucketRow,
+                    whole.getMirror().getClaimedKey(),
+                    whole.getMirror().getClaim());
+            return Optional.empty();
+        }
+        return ReadThrough.find(tx, bucketRow).flatMap(bucket -> new UnsettledKeys(tx, whole, bucket).check());
+    }
+
+    /** Empty = the command does not concern keys of flat buckets. */
+    private static String bucketOf(OmCommand whole) {
+        return switch (whole.getCommandCase()) {
+            case CREATE_KEY ->
+                Rows.bucket(
+                        whole.getCreateKey().getVolume(), whole.getCreateKey().getBucket());
+            case COMMIT_KEY ->
+                Rows.bucket(
+                        whole.getCommitKey().getVolume(), whole.getCommitKey().getBucket());
+            case DELETE_KEY ->
+                Rows.bucket(
+                        whole.getDeleteKey().getVolume(), whole.getDeleteKey().getBucket());
+            case DELETE_KEYS ->
+                Rows.bucket(
+                        whole.getDeleteKeys().getVolume(), whole.getDeleteKeys().getBucket());
+            case RENAME_KEY ->
+                Rows.bucket(
+                        whole.getRenameKey().getVolume(), whole.getRenameKey().getBucket());
+            case SET_KEY_TAGS ->
+                Rows.bucket(
+                        whole.getSetKeyTags().getVolume(), whole.getSetKeyTags().getBucket());
+            case SET_KEY_LOCK ->
+                Rows.bucket(
+                        whole.getSetKeyLock().getVolume(), whole.getSetKeyLock().getBucket());
+            case SET_KEY_METADATA ->
+                Rows.bucket(
+                        whole.getSetKeyMetadata().getVolume(),
+                        whole.getSetKeyMetadata().getBucket());
+            case CREATE_MULTIPART_UPLOAD ->
+                Rows.bucket(
+                        whole.getCreateMultipartUpload().getVolume(),
+                        whole.getCreateMultipartUpload().getBucket());
+            case COMPLETE_MULTIPART_UPLOAD ->
+                Rows.bucket(
+                        whole.getCompleteMultipartUpload().getVolume(),
+                        whole.getCompleteMultipartUpload().getBucket());
+            case ABORT_MULTIPART_UPLOAD ->
+                Rows.bucket(
+                        whole.getAbortMultipartUpload().getVolume(),
+                        whole.getAbortMultipartUpload().getBucket());
+            case CREATE_SNAPSHOT ->
+                Rows.bucket(
+                        whole.getCreateSnapshot().getVolume(),
+                        whole.getCreateSnapshot().getBucket());
+            default -> "";
+        };
+    }
+
+    private Optional<OmReply> check() {
+        if (!whole.getCaller().getGateway() || whole.hasMirror() || whole.hasCreateSnapshot()) {
+            throw ReadThrough.unavailable(bucket);
+        }
+        switch (whole.getCommandCase()) {
+            case CREATE_KEY -> create(whole.getCreateKey());
+            case COMMIT_KEY -> commit(whole.getCommitKey().getKey(), whole.getCommitKey());
+            case DELETE_KEY -> {
+                return delete(whole.getDeleteKey());
+            }
+            case DELETE_KEYS -> deleteAll(whole.getDeleteKeys());
+            case RENAME_KEY -> {
+                require(whole.getRenameKey().getFromKey());
+                require(whole.getRenameKey().getToKey());
+            }
+            case SET_KEY_TAGS -> require(whole.getSetKeyTags().getKey());
+            case SET_KEY_LOCK -> require(whole.getSetKeyLock().getKey());
+            case SET_KEY_METADATA -> require(whole.getSetKeyMetadata().getKey());
+            // So all uploads of a key that is not settled are the copier's, which may abort them.
+            case CREATE_MULTIPART_UPLOAD ->
+                require(whole.getCreateMultipartUpload().getKey());
+            case COMPLETE_MULTIPART_UPLOAD ->
+                require(whole.getCompleteMultipartUpload().getKey());
+            default -> {}
+        }
+        return Optional.empty();
+    }
+
+    private void create(CreateKeyCommand create) {
+        if (!create.getSourceKey().isEmpty()) {
+            require(create.getSourceKey());
+        }
+        if (Versions.areIn(bucket)
+                || create.getAppend()
+                || !create.getUploadId().isEmpty()) {
+            require(create.getKey());
+        } else if (create.hasCommit()) {
+            commit(create.getKey(), create.getCommit());
+        }
+    }
+
+    private void commit(String key, CommitKeyCommand commit) {
+        if (isBlind(commit.getCondition()) && !commit.getAppend()) {
+            settle(key);
+        } else {
+            require(key);
+        }
+    }
+
+    private Optional<OmReply> delete(DeleteKeyCommand delete) {
+        String key = delete.getKey();
+        if (!isBlind(delete.getCondition()) || !delete.getVersionId().isEmpty()) {
+            require(key);
+            return Optional.empty();
+        }
+        // The command would fail for a key that only the source has, and that would undo the new row.
+        boolean isDone =
+                settle(key) && !tx.contains(OmTables.KEYS, Rows.key(bucket.getVolume(), bucket.getName(), key));
+        return Optional.of(OmReply.newBuilder()
+                        .setDeletedKey(DeletedKey.getDefaultInstance())
+                        .build())
+                .filter(any -> isDone);
+    }
+
+    private void deleteAll(DeleteKeysCommand delete) {
+        delete.getVersionsList().forEach(version -> require(version.getKey()));
+        Consumer<String> prepare = isBlind(Condition.getDefaultInstance()) ? this::settle : this::require;
+        delete.getKeysList().forEach(prepare);
+    }
+
+    /** Whether a write or deletion keeps nothing of the key, and depends on nothing. */
+    private boolean isBlind(Condition condition) {
+        return !Versions.areIn(bucket)
+                && condition.equals(Condition.getDefaultInstance())
+                && whole.getBaseGeneration() == 0;
+    }
+
+    /** Returns false if the key was settled already. */
+    private boolean settle(String key) {
+        if (ReadThrough.isSettled(tx, bucket, key)) {
+            return false;
+        }
+        KeyClaims.settle(tx, bucket, key);
+        return true;
+    }
+
+    private void require(String key) {
+        ReadThrough.requireSettled(tx, bucket, key);
+    }
+}

@@ -1,0 +1,90 @@
+package io.ozone.s3.through;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.util.concurrent.UncheckedExecutionException;
+import io.ozone.client.Mirrors;
+import io.ozone.s3.mirror.Failures;
+import io.ozone.s3.mirror.MirrorJob;
+import io.ozone.s3.mirror.RemoteAddresses;
+import io.ozone.s3.mirror.SourceBucket;
+import io.ozone.s3.store.Sources;
+import io.ozone.wire.om.Remote;
+import io.ozone.wire.om.SettledKeys;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** Finds the source of a bucket. It remembers connections and the sources' settings, and nothing about keys. */
+public final class ReadThroughBuckets implements Sources {
+    /** After this time, a gateway uses the new key of a remote. */
+    private static final Duration REMEMBERED = Duration.ofSeconds(10);
+
+    /** Each read during a long copy has one. */
+    private static final int CONNECTIONS = 1024;
+
+    private record Connection(Remote remote, S3Client s3) {}
+
+    private final MirrorJob.Means means;
+    private final Mirrors mirrors;
+    private final RemoteAddresses addresses;
+    private final RequestedCopies copies;
+
+    /** By the buckets' numbers. Empty = the mirror has ended. */
+    private final Cache<Long, Optional<SourceBucket>> sources =
+            CacheBuilder.newBuilder().expireAfterWrite(REMEMBERED).build();
+
+    /** By the remotes' names. Guarded by this. */
+    private final Map<String, Connection> connections = new HashMap<>();
+
+    public ReadThroughBuckets(MirrorJob.Means means, RemoteAddresses addresses) {
+        this.means = means;
+        this.mirrors = means.store().mirrors();
+        this.addresses = addresses;
+        this.copies = new RequestedCopies(means.clock());
+    }
+
+    @Override
+    public Optional<Source> of(String name) {
+        SettledKeys bucket = mirrors.settled(name, List.of(), List.of());
+        long number = bucket.getReadThrough();
+        if (number == 0) {
+            return Optional.empty();
+        }
+        try {
+            return sources.get(number, () -> open(bucket.getBucket(), number))
+                    .map(source -> new ReadThroughBucket(bucket.getBucket(), number, source, mirrors, copies));
+        } catch (ExecutionException | UncheckedExecutionException e) {
+            throw Failures.unavailable(name, e);
+        }
+    }
+
+    private Optional<SourceBucket> open(String bucket, long number) {
+        return mirrors.find(bucket)
+                .map(mirror -> new SourceBucket(means, mirror, number, connect(mirrors.remote(mirror.getRemote()))));
+    }
+
+    private synchronized S3Client connect(Remote remote) {
+        Connection known = connections.get(remote.getName());
+        if (known != null && known.remote.equals(remote)) {
+            return known.s3;
+        }
+        S3Client s3 = SourceBucket.connect(remote, addresses, CONNECTIONS);
+        connections.put(remote.getName(), new Connection(remote, s3));
+        if (known != null) {
+            sources.invalidateAll();
+            known.s3.close();
+        }
+        return s3;
+    }
+
+    @Override
+    public synchronized void close() {
+        copies.close();
+        connections.values().forEach(connection -> connection.s3.close());
+    }
+}

@@ -1,0 +1,387 @@
+package io.ozone.integration.mirror;
+
+import static io.ozone.integration.mirror.PlainClients.LONGEST_WAIT;
+import static io.ozone.integration.mirror.PlainClients.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ozone.client.OzoneClient;
+import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.harness.Content;
+import io.ozone.harness.Invocation;
+import io.ozone.kv.Cursor;
+import io.ozone.om.state.OmTables;
+import io.ozone.s3.S3Gateway;
+import io.ozone.s3.S3Settings;
+import io.ozone.wire.om.ChangeMirrorCommand;
+import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.MirrorPass;
+import io.ozone.wire.om.MirrorRequest;
+import io.ozone.wire.om.SettledKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.Tag;
+
+/** Clients of two gateways use mirrors that read through to other buckets of the same cluster. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(600)
+final class ReadThroughIT {
+    private static final String USER = "admin";
+    private static final String SECRET = "secret-of-the-administrator";
+    private static final int PART_BYTES = 5 << 20;
+
+    private EmbeddedCluster cluster;
+    private OzoneClient client;
+    private S3Gateway secondGateway;
+    private S3Client first;
+    private S3Client second;
+    private Path secret;
+
+    private final KeyHistories.Endpoints anyGateway = new KeyHistories.Endpoints() {
+        @Override
+        public <T> T call(Function<S3Client, T> request) {
+            return patiently(() -> request.apply(ThreadLocalRandom.current().nextBoolean() ? first : second));
+        }
+    };
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws IOException {
+        cluster = EmbeddedCluster.at(directory.resolve("cluster"))
+                .ephemeralPorts()
+                .datanodes(1)
+                .set("ozone.cli.request.timeout", "2m")
+                .set("ozone.s3g.remote.networks", "127.0.0.0/8")
+                .set("ozone.s3g.mirror.interval", "2s")
+                .start();
+        cluster.awaitWritable(LONGEST_WAIT);
+        client = cluster.client();
+        client.setS3Secret(USER, SECRET, "");
+        secondGateway = startGateway();
+        first = PlainClients.of(cluster.s3Endpoint().getAuthority(), USER, SECRET);
+        second = PlainClients.of(secondGateway.address(), USER, SECRET);
+        secret = Files.writeString(directory.resolve("secret"), SECRET);
+        addRemote("old", cluster.s3Endpoint().getAuthority());
+    }
+
+    /** It runs no passes. */
+    private S3Gateway startGateway() {
+        return S3Gateway.start(cluster.clientSettings()
+                .with(S3Settings.HTTP_ADDRESS, "127.0.0.1:0")
+                .with(S3Settings.ADMIN_ADDRESS, "127.0.0.1:0")
+                .with(S3Settings.REMOTE_NETWORKS, "127.0.0.0/8")
+                .with(S3Settings.MIRROR_THREADS, "0"));
+    }
+
+    @AfterAll
+    void stop() {
+        first.close();
+        second.close();
+        secondGateway.close();
+        client.close();
+        cluster.close();
+    }
+
+    private void addRemote(String name, String address) {
+        mirror("remote add %s http://%s --access-key %s --secret-file %s".formatted(name, address, USER, secret));
+    }
+
+    private String mirror(String line) {
+        Invocation done = Invocation.of(cluster.clientSettings(), "mirror " + line);
+        assertThat(done.exitCode()).as("%s: %s%s", line, done.out(), done.err()).isZero();
+        return done.out();
+    }
+
+    private void createSource(String bucket, boolean keepsVersions) {
+        first.createBucket(request -> request.bucket(bucket));
+        if (keepsVersions) {
+            first.putBucketVersioning(
+                    request -> request.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
+        }
+    }
+
+    /** The source's later changes then reach the mirror only by reading through. */
+    private void followAndPause(String remote, String source, String bucket) {
+        mirror("create %s/%s --name %s --owner %s --wait".formatted(remote, source, bucket, USER));
+        mirror("pause " + bucket);
+    }
+
+    /** Switches a paused mirror, so that only requests copy keys. */
+    private void switchPaused(String bucket) {
+        client.mirrors("s3v")
+                .change(
+                        bucket,
+                        ChangeMirrorCommand.newBuilder()
+                                .setRequest(MirrorRequest.newBuilder().setKind(MirrorPass.Kind.LAST))
+                                .setReadThrough(true));
+    }
+
+    private void awaitEnd(String bucket) {
+        await().atMost(LONGEST_WAIT)
+                .untilAsserted(
+                        () -> assertThat(client.mirrors("s3v").find(bucket)).isEmpty());
+    }
+
+    private void put(String bucket, String... keys) {
+        for (String key : keys) {
+            patiently(() -> first.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromString(key)));
+        }
+    }
+
+    private static String get(S3Client s3, String bucket, String key) {
+        return s3.getObjectAsBytes(request -> request.bucket(bucket).key(key)).asUtf8String();
+    }
+
+    private static void assertRefused(int status, String code, ThrowingCallable request) {
+        assertThatThrownBy(request).isInstanceOfSatisfying(S3Exception.class, refusal -> {
+            assertThat(refusal.statusCode()).isEqualTo(status);
+            assertThat(refusal.awsErrorDetails().errorCode()).isEqualTo(code);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachKeyIsLinearizableFromTheSwitchUntilAfterTheEnd(boolean keepsVersions) {
+        String bucket = "busy-" + keepsVersions;
+        String source = bucket + "-old";
+        createSource(source, keepsVersions);
+        KeyHistories histories = new KeyHistories(source, 48);
+        histories.change(anyGateway, 40);
+        followAndPause("old", source, bucket);
+        histories.change(anyGateway, 70);
+        switchPaused(bucket);
+        histories.moveTo(bucket);
+
+        histories.start(anyGateway);
+        try {
+            await().atMost(LONGEST_WAIT).until(() -> histories.requests() > 60);
+            mirror("resume " + bucket);
+            awaitEnd(bucket);
+            long atEnd = histories.requests();
+            await().atMost(LONGEST_WAIT).until(() -> histories.requests() > atEnd + 20);
+        } finally {
+            histories.stop();
+        }
+
+        histories.checkAll(anyGateway, keepsVersions);
+    }
+
+    @Test
+    void listingsAndConditionsSeeBothSidesAndTheRowsAreDeletedAfterTheEnd() {
+        createSource("both-old", false);
+        put("both-old", "copied", "gone/a", "removed/a");
+        followAndPause("old", "both-old", "both");
+        first.deleteObject(request -> request.bucket("both-old").key("gone/a"));
+        put("both-old", "half/a", "half/b", "late", "removed/b", "taken");
+        switchPaused("both");
+
+        put("both", "new/a");
+        second.deleteObject(request -> request.bucket("both").key("half/a"));
+        second.deleteObjects(request -> request.bucket("both")
+                .delete(all -> all.objects(
+                        ObjectIdentifier.builder().key("removed/a").build(),
+                        ObjectIdentifier.builder().key("removed/b").build())));
+        assertRefused(
+                412,
+                "PreconditionFailed",
+                () -> patiently(() -> second.putObject(
+                        request -> request.bucket("both").key("taken").ifNoneMatch("*"), RequestBody.fromString("x"))));
+        String upload = patiently(() -> second.createMultipartUpload(
+                        request -> request.bucket("both").key("open")))
+                .uploadId();
+
+        List<String> expected = List.of("copied", "half/", "late", "new/", "taken");
+        assertThat(namesIn("both")).isEqualTo(expected);
+        assertRefused(404, "NoSuchKey", () -> get(first, "both", "gone/a"));
+        assertThatThrownBy(() -> client.bucket("s3v", "both").head("copied")).hasMessageContaining("only through S3");
+
+        mirror("resume both");
+        awaitEnd("both");
+        assertThat(namesIn("both")).isEqualTo(expected);
+        assertThat(client.bucket("s3v", "both").upload("open", upload)).isNotNull();
+        await().atMost(LONGEST_WAIT).until(() -> !hasSettledRows("both"));
+    }
+
+    @Test
+    void streamsCopiesAndRenamesFindTheSourcesKeys() {
+        createSource("large-old", false);
+        followAndPause("old", "large-old", "large");
+        put("large-old", "replaced", "taken", "versioned", "original", "renamed");
+        switchPaused("large");
+        RequestBody body = RequestBody.fromBytes(Content.of(1, PART_BYTES));
+
+        second.putObject(request -> request.bucket("large").key("replaced"), body);
+        assertRefused(
+                412,
+                "PreconditionFailed",
+                () -> patiently(() -> second.putObject(
+                        request -> request.bucket("large").key("taken").ifNoneMatch("*"), body)));
+        patiently(() -> second.copyObject(request -> request.sourceBucket("large")
+                .sourceKey("original")
+                .destinationBucket("large")
+                .destinationKey("copy")));
+        patiently(() -> second.renameObject(
+                request -> request.bucket("large").renameSource("renamed").key("moved")));
+        second.putBucketVersioning(
+                request -> request.bucket("large").versioningConfiguration(to -> to.status("Enabled")));
+        patiently(() -> second.putObject(request -> request.bucket("large").key("versioned"), body));
+
+        assertThat(first.listObjectVersions(request -> request.bucket("large")).versions())
+                .map(version -> version.key() + " " + version.size())
+                .containsExactly(
+                        "copy 8",
+                        "moved 7",
+                        "original 8",
+                        "replaced " + PART_BYTES,
+                        "taken 5",
+                        "versioned " + PART_BYTES,
+                        "versioned 9");
+    }
+
+    private boolean isCopying(String bucket) {
+        Mirror mirror = client.mirrors("s3v").find(bucket).orElseThrow();
+        return mirror.getState().getRunning().getRequest()
+                == mirror.getRequest().getNumber();
+    }
+
+    private boolean hasSettledRows(String bucket) {
+        try (Cursor<String, SettledKey> rows =
+                cluster.om().node().store().reader().scan(OmTables.SETTLED_KEYS, "/s3v/" + bucket + "/", null)) {
+            return rows.next();
+        }
+    }
+
+    /** With the first version of ListObjects, and one name on each page. */
+    private List<String> namesIn(String bucket) {
+        List<String> names = new ArrayList<>();
+        for (String marker = ""; marker != null; ) {
+            String after = marker;
+            var page = second.listObjects(request ->
+                    request.bucket(bucket).delimiter("/").marker(after).maxKeys(1));
+            page.contents().forEach(object -> names.add(object.key()));
+            page.commonPrefixes().forEach(prefix -> names.add(prefix.prefix()));
+            marker = page.isTruncated() ? page.nextMarker() : null;
+        }
+        return names;
+    }
+
+    @Test
+    void duringALongCopyReadsComeFromTheSourceAndWritesAreDelayed() {
+        createSource("long-old", true);
+        mirror("create old/long-old --name long --owner admin --wait --bandwidth 100KB");
+        mirror("pause long");
+        byte[] content = putInTwoParts("long-old", "large");
+        first.putBucketPolicy(request -> request.bucket("long").policy("""
+                {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "s3:GetObjectTagging",
+                  "Principal": "*", "Resource": "arn:aws:s3:::long/*",
+                  "Condition": {"StringEquals": {"s3:ExistingObjectTag/state": "secret"}}}]}"""));
+        switchPaused("long");
+        mirror("resume long");
+        assertThat(mirror("promote long --read-through")).contains("takes writes");
+        await().atMost(LONGEST_WAIT).until(() -> isCopying("long") && hasSettledRows("long"));
+
+        Supplier<Object> write =
+                () -> second.putObject(request -> request.bucket("long").key("large"), RequestBody.fromString("new"));
+        CompletableFuture<Void> refused = CompletableFuture.runAsync(() -> assertRefused(503, "SlowDown", write::get));
+        assertThat(second.getObjectAsBytes(request -> request.bucket("long").key("large"))
+                        .asByteArray())
+                .isEqualTo(content);
+        assertThat(second.getObjectAsBytes(
+                                request -> request.bucket("long").key("large").partNumber(2))
+                        .asByteArray())
+                .isEqualTo(Arrays.copyOfRange(content, PART_BYTES, content.length));
+        assertThat(second.headObject(request -> request.bucket("long").key("large"))
+                        .metadata())
+                .isEqualTo(Map.of("a", "b"));
+        assertRefused(
+                403,
+                "AccessDenied",
+                () -> second.getObjectTagging(request -> request.bucket("long").key("large")));
+        assertThat(mirror("status long")).contains("reading through");
+        refused.join();
+
+        mirror("resume long --bandwidth 0");
+        patiently(write);
+        awaitEnd("long");
+        assertThat(first.listObjectVersions(request -> request.bucket("long")).versions())
+                .map(version -> version.size().intValue())
+                .containsExactly(3, content.length);
+    }
+
+    private byte[] putInTwoParts(String bucket, String key) {
+        byte[] content = Content.of(1, PART_BYTES + 1000);
+        String upload = first.createMultipartUpload(request ->
+                        request.bucket(bucket).key(key).tagging("state=secret").metadata(Map.of("a", "b")))
+                .uploadId();
+        List<CompletedPart> parts = new ArrayList<>();
+        for (int offset : new int[] {0, PART_BYTES}) {
+            int number = parts.size() + 1;
+            byte[] part = Arrays.copyOfRange(content, offset, Math.min(offset + PART_BYTES, content.length));
+            String etag = first.uploadPart(
+                            request -> request.bucket(bucket)
+                                    .key(key)
+                                    .uploadId(upload)
+                                    .partNumber(number),
+                            RequestBody.fromBytes(part))
+                    .eTag();
+            parts.add(CompletedPart.builder().partNumber(number).eTag(etag).build());
+        }
+        first.completeMultipartUpload(
+                request -> request.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts)));
+        return content;
+    }
+
+    @Test
+    void anOutageOfTheSourceIsNoAbsenceAndALateWriteThereBlocksTheEnd() {
+        createSource("away-old", false);
+        put("away-old", "read", "unread");
+        try (S3Gateway source = startGateway()) {
+            addRemote("away", source.address());
+            followAndPause("away", "away-old", "away");
+            switchPaused("away");
+            patiently(() -> first.putObjectTagging(request -> request.bucket("away")
+                    .key("read")
+                    .tagging(tags ->
+                            tags.tagSet(Tag.builder().key("a").value("b").build()))));
+        }
+
+        assertThat(get(second, "away", "read")).isEqualTo("read");
+        assertRefused(503, "ServiceUnavailable", () -> get(first, "away", "unread"));
+        assertRefused(503, "ServiceUnavailable", () -> get(second, "away", "missing"));
+        assertRefused(503, "ServiceUnavailable", () -> namesIn("away"));
+        put("away", "own");
+        first.putObject(request -> request.bucket("away-old").key("own"), RequestBody.fromString("too late"));
+        mirror("resume away");
+        await().atMost(LONGEST_WAIT).until(() -> mirror("status away").contains("Stopped by"));
+
+        addRemote("away", cluster.s3Endpoint().getAuthority());
+        String status = await().atMost(LONGEST_WAIT)
+                .until(() -> mirror("status away"), text -> text.contains("own: It was written at the source after"));
+        mirror(status.substring(status.indexOf("promote away")).strip());
+        assertThat(get(second, "away", "own")).isEqualTo("own");
+        assertThat(get(second, "away", "unread")).isEqualTo("unread");
+    }
+}
