@@ -53,6 +53,11 @@ public final class FollowedNames {
                 : Optional.empty();
     }
 
+    /** Whether a record keeps an import or {@code ozone apply} from bringing back what was deleted since. */
+    public static boolean travels(String record) {
+        return record.startsWith(IdentityNames.importedKey("")) || record.startsWith(IdentityNames.applied(""));
+    }
+
     /** The row that says that a start of this cluster has made the unit's user an administrator. */
     public static Optional<String> firstAdministrator(String unit) {
         String users = IdentityNames.user("");

@@ -58,7 +58,7 @@ public final class Copier implements AutoCloseable {
 
     private record Seen(long changes, long sinceNanos) {}
 
-    private record Running(MirrorLease lease, Future<?> thread) {}
+    private record Running(MirrorLease lease, Future<?> thread, long begunNanos) {}
 
     private final Means means;
     private final long intervalNanos;
@@ -148,21 +148,31 @@ public final class Copier implements AutoCloseable {
     private void takeWanted() {
         for (Iterator<Mirror> next = wanted.iterator(); next.hasNext(); ) {
             Mirror mirror = next.next();
-            long alike = running.values().stream()
-                    .filter(one -> isShort(one.lease.mirror()) == isShort(mirror))
-                    .count();
-            if (alike < (isShort(mirror) ? MOST_ROUNDS : MOST_PASSES)) {
+            if (hasRoomFor(mirror)) {
                 next.remove();
                 take(mirror);
             }
         }
     }
 
-    private static boolean isShort(Mirror mirror) {
-        boolean verifies = mirror.getRequest().getKind() != MirrorPass.Kind.LAST
-                && mirror.getRequest().getNumber()
-                        > mirror.getState().getAnswered().getRequest();
-        return MirrorNames.isOfAllBuckets(mirror) || (mirror.getState().getBase() != 0 && !verifies);
+    /** A round that takes long frees its place, and no bucket keeps the identities waiting. */
+    private boolean hasRoomFor(Mirror mirror) {
+        if (MirrorNames.isOfAllBuckets(mirror)) {
+            return true;
+        }
+        long now = means.clock().nanos();
+        List<Running> alike = running.values().stream()
+                .filter(one -> !MirrorNames.isOfAllBuckets(one.lease.mirror()))
+                .filter(one -> isRound(one.lease.mirror()) == isRound(mirror))
+                .toList();
+        long young = alike.stream()
+                .filter(one -> now - one.begunNanos < 2 * pollNanos)
+                .count();
+        return isRound(mirror) ? young < MOST_ROUNDS && alike.size() < 2 * MOST_ROUNDS : alike.size() < MOST_PASSES;
+    }
+
+    private static boolean isRound(Mirror mirror) {
+        return mirror.getSite() && (mirror.getState().hasCopied() || mirror.getWaiting());
     }
 
     private void take(Mirror mirror) {
@@ -182,7 +192,7 @@ public final class Copier implements AutoCloseable {
                 endedJobs.release();
             }
         };
-        running.put(lease.name(), new Running(lease, job));
+        running.put(lease.name(), new Running(lease, job, means.clock().nanos()));
         threads.execute(job);
     }
 

@@ -45,36 +45,17 @@ final class RemoteClients {
 
     /** @param connections besides those of {@link PartThreads} */
     static S3Client connect(Remote remote, RemoteAddresses addresses, int connections) {
-        Apache5HttpClient.Builder http = Apache5HttpClient.builder()
-                .dnsResolver(addresses)
-                .maxConnections(connections + PartThreads.MOST)
-                .connectionTimeout(Duration.ofSeconds(10))
-                .socketTimeout(Duration.ofMinutes(1))
-                .proxyConfiguration(ProxyConfiguration.builder()
-                        .useSystemPropertyValues(false)
-                        .useEnvironmentVariableValues(false)
-                        .build());
+        Apache5HttpClient.Builder http = S3Clients.http().dnsResolver(addresses).maxConnections(connections + PartThreads.MOST);
         if (!remote.getTrustedRoots().isEmpty()) {
             TrustManager[] trust = trustOf(remote);
             http.tlsTrustManagersProvider(() -> trust);
         }
-        return S3Client.builder()
-                .httpClientBuilder(http)
-                .endpointOverride(URI.create(remote.getEndpoint()))
-                .forcePathStyle(true)
-                .region(Region.of(remote.getRegion()))
-                .credentialsProvider(StaticCredentialsProvider.create(
-                        AwsBasicCredentials.create(remote.getAccessId(), remote.getSecret())))
-                .defaultsMode(DefaultsMode.STANDARD)
-                .dualstackEnabled(false)
-                .fipsEnabled(false)
-                // Some stores refuse the headers of the SDK's default checksums.
-                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .overrideConfiguration(options -> options.defaultProfileFile(
-                                ProfileFile.aggregator().build())
-                        .retryStrategy(RetryMode.STANDARD)
-                        .addExecutionInterceptor(new Documents()))
+        return S3Clients.builder(
+                        URI.create(remote.getEndpoint()),
+                        remote.getRegion(),
+                        AwsBasicCredentials.create(remote.getAccessId(), remote.getSecret()),
+                        http,
+                        options -> options.addExecutionInterceptor(new Documents()))
                 .build();
     }
 

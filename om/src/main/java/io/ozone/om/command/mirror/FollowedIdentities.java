@@ -28,6 +28,7 @@ record FollowedIdentities(Tx tx, Mirror mirror) implements Tx {
         Optional<Mirror> mirror = find(tx);
         long lease = command.getMirror().getLease();
         if (lease == 0) {
+            mirror.ifPresent(row -> refuseNewUser(tx, command, row));
             return mirror.<Tx>map(row -> new FollowedIdentities(tx, row)).orElse(tx);
         }
         MirrorCommands.requireLease(
@@ -35,6 +36,19 @@ record FollowedIdentities(Tx tx, Mirror mirror) implements Tx {
                 mirror.map(row -> Rows.bucket(row.getVolume(), row.getBucket())).orElse("of identities"),
                 lease);
         return tx;
+    }
+
+    /** A user who created itself here would escape all later restrictions of the other site. */
+    private static void refuseNewUser(Tx tx, OmCommand command, Mirror mirror) {
+        SetS3SecretCommand set = command.getSetS3Secret();
+        String user = set.getUser().isEmpty() ? set.getAccessId() : set.getUser();
+        if (command.hasSetS3Secret()
+                && user.equals(command.getCaller().getUser())
+                && !tx.contains(OmTables.IDENTITIES, IdentityNames.user(user))) {
+            throw new Refusal(
+                    ErrorCode.PERMISSION_DENIED,
+                    "The users of this cluster follow the site " + mirror.getRemote() + ". Get your secret there");
+        }
     }
 
     static Optional<Mirror> find(Reader rows) {

@@ -1,5 +1,7 @@
 package io.ozone.s3.mirror.site;
 
+import software.amazon.awssdk.services.s3.model.Bucket;
+
 import io.ozone.client.BucketChange;
 import io.ozone.client.Mirrors;
 import io.ozone.client.OzoneClient;
@@ -60,10 +62,11 @@ public final class AllBucketsJob {
         }
     }
 
+    /** The buckets of an import are promoted one by one, so a bucket that was a mirror is no finding. */
     public void followStore(S3Client s3) {
-        s3.listBucketsPaginator()
-                .buckets()
-                .forEach(bucket -> attempt(bucket.name(), () -> adopt(bucket.name(), bucket.name())));
+        for (Bucket bucket : s3.listBucketsPaginator().buckets()) {
+            attempt(bucket.name(), () -> adopt(bucket.name(), bucket.name(), suffix -> true));
+        }
         end();
     }
 
@@ -71,32 +74,77 @@ public final class AllBucketsJob {
         SiteSource source = new SiteSource(calls, "");
         OzoneClient copier = gateway.mirroring(
                 MirrorWrite.newBuilder().setLease(lease.number()).build());
-        Optional<IdentitySync> identities = Optional.of(new IdentitySync(source, copier, mirrors, pass, clock))
+        Runnable requireSameHistory = () -> requireHistory(source.state());
+        Optional<IdentitySync> identities = Optional.of(
+                        new IdentitySync(source, requireSameHistory, copier, mirrors, pass, clock))
                 .filter(any -> mirror.getIdentities());
+        SiteState state = source.state();
+        requireHistory(state);
         if (mirror.getWaiting()) {
-            if (source.bucketsAfter("").getFrozen()) {
+            if (state.getFrozen()) {
                 throw ErrorCode.INVALID_STATE.failure(
                         "Each site waits for the other. Run 'ozone mirror promote --all --force' at the one whose"
                                 + " keys count");
             }
             identities.ifPresent(IdentitySync::adoptReturning);
-            lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true));
         }
-        Catalog wanted = Catalog.read(source::bucketsAfter, mirrors);
+        lease.change(next -> next.setKnown(state.getHistory()));
+        lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true));
+        // No trouble with a bucket may hold a revocation back.
         identities.ifPresent(sync -> sync.run(lease.request() != 0));
-        wanted.volumes().forEach((name, volume) -> attempt(name, () -> copyVolume(name, volume)));
-        local.links().forEach((name, link) -> attempt(name, () -> removeIfGone(name, link, wanted)));
-        wanted.buckets().forEach((name, there) -> attempt(name, () -> adopt(name, there)));
-        wanted.links().forEach((name, link) -> attempt(name, () -> copyLink(name, link, wanted.endOf(name))));
+        Catalog wanted = Catalog.read(source::bucketsAfter, mirrors);
+        requireSameHistory.run();
+        follow(wanted, calls);
         end();
     }
 
-    private void adopt(String name, String source) {
+    /** A source that has returned to a backup would delete newer users here, and bring revoked keys back. */
+    private void requireHistory(SiteState source) {
+        long known = lease.state().getKnown();
+        if (known != 0 && known != source.getHistory()) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "The source was created anew, or restored from a backup, since the last round. %s",
+                    SiteJob.ACCEPT_SOURCE);
+        }
+    }
+
+    private void follow(Catalog wanted, Function<SiteRequest, SiteReply> calls) {
+        Set<String> volumes = new HashSet<>();
+        wanted.volumes().forEach((name, volume) -> attempt(name, () -> {
+            copyVolume(name, volume);
+            volumes.add(name);
+        }));
+        local.links().forEach((name, link) -> attempt(name, () -> removeIfGone(name, link, wanted)));
+        Set<String> copies = new HashSet<>();
+        wanted.buckets().forEach((name, there) -> {
+            if (volumes.contains(mirrors.volumeOf(name))) {
+                attempt(name, () -> {
+                    adopt(name, there, suffix -> new SiteSource(calls, there).settings().getFollowersList().contains(suffix));
+                    copies.add(name);
+                });
+            }
+        });
+        for (String name : wanted.linksFromTheirEnds()) {
+            Catalog.Link link = Objects.requireNonNull(wanted.links().get(name));
+            if (!link.equals(local.links().get(name))) {
+                attempt(name, () -> copyLink(name, link, copies.contains(wanted.endOf(name))));
+            }
+        }
+    }
+
+    /** @param hasFollowed whether the promoted mirror with this suffix is a copy of this very source */
+    private void adopt(String name, String source, Predicate<String> hasFollowed) {
+        if (followed.contains(name)) {
+            return;
+        }
         if (local.buckets().containsKey(name)) {
-            if (!isOrWasFollowed(name)) {
+            String suffix = gateway.portable(mirrors.volumeOf(name), Mirrors.bucketOf(name))
+                    .settings()
+                    .getIdSuffix();
+            if (suffix.isEmpty() || ofOtherRemotes.contains(name) || !hasFollowed.test(suffix)) {
                 throw ErrorCode.BUCKET_ALREADY_EXISTS.failure(
-                        "This cluster has its own bucket of this name. Follow the source's with 'ozone mirror create"
-                                + " --name'");
+                        "This cluster has its own bucket of this name. Delete it, or follow the source's with 'ozone"
+                                + " mirror create --name'");
             }
             return;
         }
@@ -112,28 +160,24 @@ public final class AllBucketsJob {
         followed.add(name);
     }
 
-    private boolean isOrWasFollowed(String name) {
-        return followed.contains(name)
-                || (local.buckets().containsKey(name)
-                        && !ofOtherRemotes.contains(name)
-                        && !gateway.portable(mirrors.volumeOf(name), Mirrors.bucketOf(name))
-                                .settings()
-                                .getIdSuffix()
-                                .isEmpty());
-    }
-
-    /** The owner and the entries of a volume give rights to all its buckets, so they must not reach local ones. */
+    /**
+     * The owner and the entries of a volume give rights to all its buckets. So a volume with mirrors always has the
+     * source's, and a volume that is in use with other ones gets no mirrors.
+     */
     private void copyVolume(String name, Volume wanted) {
         Volume volume = local.volumes().get(name);
+        List<String> buckets = local.buckets().keySet().stream()
+                .filter(bucket -> mirrors.volumeOf(bucket).equals(name))
+                .toList();
         if (volume == null) {
             gateway.createVolume(name, VolumeOptions.DEFAULT.withOwner(wanted.getOwner()));
         } else if (volume.getOwner().equals(wanted.getOwner())
                 && volume.getAclsList().equals(wanted.getAclsList())) {
             return;
-        } else if (local.buckets().keySet().stream()
-                .anyMatch(bucket -> mirrors.volumeOf(bucket).equals(name) && !followed.contains(bucket))) {
+        } else if (!buckets.isEmpty() && buckets.stream().noneMatch(followed::contains)) {
             throw ErrorCode.BUCKET_ALREADY_EXISTS.failure(
-                    "The volume has buckets that are no mirrors, so it keeps its own owner and ACL");
+                    "This cluster uses the volume with another owner or ACL, so none of its buckets is followed. Give"
+                            + " it those of the source");
         }
         gateway.volumeAcl(name).set(wanted.getAclsList());
         gateway.setVolume(name, VolumeChange.NONE.withOwner(wanted.getOwner()));
@@ -148,17 +192,14 @@ public final class AllBucketsJob {
         }
     }
 
-    /** The source's links must not open this cluster's own buckets. */
-    private void copyLink(String name, Catalog.Link wanted, String end) {
+    /** @param leadsToCopy the source's links must not open this cluster's own buckets */
+    private void copyLink(String name, Catalog.Link wanted, boolean leadsToCopy) {
+        if (!leadsToCopy) {
+            throw ErrorCode.BUCKET_ALREADY_EXISTS.failure("It is a link to a bucket that is not followed");
+        }
         String volume = mirrors.volumeOf(name);
         String bucket = Mirrors.bucketOf(name);
         Catalog.Link link = local.links().get(name);
-        if (wanted.equals(link)) {
-            return;
-        }
-        if (!isOrWasFollowed(end)) {
-            throw ErrorCode.BUCKET_ALREADY_EXISTS.failure("It is a link to %s, which is no mirror here", end);
-        }
         if (link == null || !link.target().equals(wanted.target())) {
             gateway.linkBucket(mirrors.volumeOf(wanted.target()), Mirrors.bucketOf(wanted.target()), volume, bucket);
         }

@@ -76,7 +76,7 @@ record BucketListing(OzoneClient gateway, String s3Volume) {
             if (link.volume().equals(s3Volume)) {
                 gateway.bucketAccess(link.volume(), link.name());
             } else {
-                gateway.portable(link.volume(), link.name()).settings();
+                gateway.bucket(link.volume(), link.name()).snapshots().usedBytes();
             }
             return true;
         } catch (OzoneException e) {
@@ -85,19 +85,5 @@ record BucketListing(OzoneClient gateway, String s3Volume) {
             }
             return false;
         }
-    }
-
-    /** A cluster that follows another is behind it, so it must not be followed back. */
-    boolean isFrozen() {
-        Mirrors mirrors = gateway.mirrors(s3Volume);
-        List<Mirror> following = mirrors.remotes().stream()
-                .filter(Remote::getSite)
-                .flatMap(remote -> mirrors.find(MirrorNames.ofAllBuckets(remote.getName())).stream())
-                .toList();
-        if (!following.stream().allMatch(Mirror::getWaiting)) {
-            throw ErrorCode.INVALID_BUCKET_STATE.failure(
-                    "The cluster follows a site itself, and can be followed after its promotion");
-        }
-        return !following.isEmpty();
     }
 }

@@ -46,11 +46,23 @@ record Catalog(Map<String, Volume> volumes, Map<String, String> buckets, Map<Str
 
     /** The bucket at the end of a link. */
     String endOf(String link) {
-        String name = link;
+        return chainOf(link).getLast();
+    }
+
+    /** A link records the end of its chain when it is created, so the links to which it leads come first. */
+    List<String> linksFromTheirEnds() {
+        return links.keySet().stream()
+                .sorted(Comparator.comparingInt(link -> chainOf(link).size()))
+                .toList();
+    }
+
+    private List<String> chainOf(String link) {
+        List<String> chain = new ArrayList<>(List.of(link));
         // The pages of a listing can show a loop that has never existed.
-        for (int steps = 0; links.containsKey(name) && steps <= links.size(); steps++) {
-            name = links.get(name).target();
+        for (Link next = links.get(link); next != null && !chain.contains(next.target()); ) {
+            chain.add(next.target());
+            next = links.get(next.target());
         }
-        return name;
+        return chain;
     }
 }

@@ -29,10 +29,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Makes the identities that have come from another site equal to that site's. It leaves this cluster's own ones alone.
  * A unit that would get rights from one of these, in place of its source's of the same name, is not copied.
  *
+ * @param requireSameHistory fails if the source has returned to a backup
  * @param copier the gateway's own client, with the lease
  * @param mirrors of the same client
  */
-record IdentitySync(SiteSource source, OzoneClient copier, Mirrors mirrors, PassRun pass, Clock clock) {
+record IdentitySync(SiteSource source, Runnable requireSameHistory, OzoneClient copier, Mirrors mirrors, PassRun pass, Clock clock) {
     private static final int READINGS = 5;
 
     /** After a switch, the identities that the other site has got from this one follow that site. */
@@ -50,15 +51,23 @@ record IdentitySync(SiteSource source, OzoneClient copier, Mirrors mirrors, Pass
         IdentityUnits local = readLocal();
         IdentityUnits wanted = readSource();
         Set<String> copied = choose(wanted, local);
+        // Half of the changes could give rights that nobody has had, so the source's death must not interrupt them.
+        Map<String, Map<String, S3Secret>> changed = new LinkedHashMap<>();
+        for (String unit : copied) {
+            if (comparesSecrets || !isCurrent(unit, wanted, local)) {
+                changed.put(unit, readNewSecrets(wanted.rowsOf(unit), local.rowsOf(unit)));
+            }
+        }
+        requireSameHistory.run();
         List<String> gone = inOrder(local.marked()).reversed().stream()
                 .filter(unit -> !copied.contains(unit))
                 .toList();
         // A group or policy can deny, so it stays until its holders have changed.
         gone.stream().filter(unit -> !isReferable(unit)).forEach(unit -> remove(unit, local));
-        for (String unit : copied) {
+        changed.forEach((unit, secrets) -> {
             try {
-                if (comparesSecrets || !isCurrent(unit, wanted, local)) {
-                    copy(unit, wanted, local);
+                if (!secrets.isEmpty() || !isCurrent(unit, wanted, local)) {
+                    copy(unit, secrets, wanted, local);
                 }
             } catch (OzoneException e) {
                 if (e.code() != ErrorCode.INVALID_ARGUMENT && e.code() != ErrorCode.ATOMIC_WRITE_CONFLICT) {
@@ -66,8 +75,15 @@ record IdentitySync(SiteSource source, OzoneClient copier, Mirrors mirrors, Pass
                 }
                 addFinding(unit, Failures.describe(e));
             }
-        }
+        });
         gone.stream().filter(IdentitySync::isReferable).forEach(unit -> remove(unit, local));
+        wanted.records().forEach((name, row) -> {
+            if (FollowedNames.travels(name) && !local.records().containsKey(name)) {
+                ChangeIdentitiesCommand.Builder change = ChangeIdentitiesCommand.newBuilder();
+                change.addIdentitiesBuilder().setName(name).setRow(row);
+                change(change);
+            }
+        });
     }
 
     private IdentityUnits readLocal() {
@@ -104,7 +120,10 @@ record IdentitySync(SiteSource source, OzoneClient copier, Mirrors mirrors, Pass
                     addFinding(unit, "This cluster has its own of this name. Delete that to follow the source's");
                 }
             } else if (missing.isPresent()) {
-                addFinding(unit, "Its rights depend on " + missing.get() + ", which is not copied");
+                addFinding(unit, "It may do nothing here, because " + missing.get() + " is not copied");
+                if (wanted.lockOut(unit)) {
+                    copied.add(unit);
+                }
             } else {
                 copied.add(unit);
             }
@@ -140,24 +159,26 @@ record IdentitySync(SiteSource source, OzoneClient copier, Mirrors mirrors, Pass
         return Maps.transformValues(rows, row -> row.toBuilder().clearRevision().build());
     }
 
-    private void copy(String unit, IdentityUnits wanted, IdentityUnits local) {
-        Map<String, IdentityRow> rows = wanted.rowsOf(unit);
-        Map<String, IdentityRow> old = local.rowsOf(unit);
+    /** By the rows of their keys. */
+    private Map<String, S3Secret> readNewSecrets(Map<String, IdentityRow> rows, Map<String, IdentityRow> old) {
         Map<String, S3Secret> secrets = new LinkedHashMap<>();
         rows.forEach((name, row) -> {
             if (row.hasKey()) {
                 S3Secret secret = source.secretOf(row.getName());
                 if (!secret.getUser().equals(row.getKey().getUser())) {
-                    throw ErrorCode.ATOMIC_WRITE_CONFLICT.failure("Key %s has just changed its user", row.getName());
+                    throw ErrorCode.BUSY.failure("Key %s has just changed its user", row.getName());
                 }
                 if (!old.containsKey(name) || !isSame(secret, mirrors.secretOf(row.getName()))) {
                     secrets.put(name, secret);
                 }
             }
         });
-        if (secrets.isEmpty() && isCurrent(unit, wanted, local)) {
-            return;
-        }
+        return secrets;
+    }
+
+    private void copy(String unit, Map<String, S3Secret> secrets, IdentityUnits wanted, IdentityUnits local) {
+        Map<String, IdentityRow> rows = wanted.rowsOf(unit);
+        Map<String, IdentityRow> old = local.rowsOf(unit);
         ChangeIdentitiesCommand.Builder change = withMark(ChangeIdentitiesCommand.newBuilder(), unit, "");
         // Someone may have created a unit of this name, or a key of its user, since the rows were read.
         change.addReadBuilder()

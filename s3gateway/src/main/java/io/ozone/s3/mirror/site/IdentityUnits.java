@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * @param records all other rows, such as the marks
  */
 record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, IdentityRow> records) {
+    private static final String DENY_ALL = """
+            {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "*", "Resource": "*"}]}""";
+
     static IdentityList page(Identities identities, String after) {
         return identities.read(ReadIdentitiesQuery.newBuilder()
                 .setPrefix("")
@@ -79,6 +82,25 @@ record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, Id
         return FollowedNames.firstAdministrator(unit)
                 .filter(records::containsKey)
                 .isPresent();
+    }
+
+    /**
+     * Replaces a user by one without keys, who may do nothing. Without any row, it would have default rights under
+     * another sign-in, and none of its Deny statements.
+     *
+     * @return whether the unit is a user
+     */
+    boolean lockOut(String unit) {
+        IdentityRow user = rowsOf(unit).getOrDefault(unit, IdentityRow.getDefaultInstance());
+        if (user.hasUser()) {
+            IdentityRow.Builder denied = user.toBuilder()
+                    .setUser(IamUser.getDefaultInstance())
+                    .clearAttachedPolicies()
+                    .clearInlinePolicies();
+            denied.addInlinePoliciesBuilder().setKey("not-copied").setValue(DENY_ALL);
+            units.put(unit, Map.of(unit, denied.build()));
+        }
+        return user.hasUser();
     }
 
     /** The groups and stored policies from which the unit has rights. */

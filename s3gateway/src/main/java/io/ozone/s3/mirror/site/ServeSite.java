@@ -29,14 +29,12 @@ public final class ServeSite implements Operation {
 
     private final SiteService service;
     private final Clock clock;
-    private final RecentAnswers<Boolean> hasSite;
+    private final RecentAnswers<SiteState> state;
 
     public ServeSite(SiteService service, Clock clock) {
         this.service = service;
         this.clock = clock;
-        Mirrors mirrors = service.gateway().mirrors(service.s3Volume());
-        this.hasSite = new RecentAnswers<>(
-                1, KEEP_TIME, clock, any -> mirrors.remotes().stream().anyMatch(Remote::getSite));
+        this.state = new RecentAnswers<>(1, KEEP_TIME, clock, any -> service.state());
     }
 
     @Override
@@ -47,11 +45,8 @@ public final class ServeSite implements Operation {
     @Override
     public void serve(Exchange exchange, Identity caller) throws IOException {
         require(exchange, caller, BuiltInPolicy.MIRROR_SOURCE, "ozone:MirrorBuckets");
-        if (!hasSite.get("")) {
-            throw S3Error.ACCESS_DENIED.failure(
-                    "Access Denied: this cluster serves no site until it has one itself. Run 'ozone mirror remote add"
-                            + " --site' here too");
-        }
+        // It fails unless this cluster serves sites.
+        state.get("");
         RequestTarget target = exchange.target();
         if (!target.bucket().equals(SiteWire.BUCKET) || !target.key().equals(SiteWire.VERSION)) {
             throw S3Error.NOT_IMPLEMENTED.failure("Sites are served at /%s/%s", SiteWire.BUCKET, SiteWire.VERSION);

@@ -38,10 +38,9 @@ public record SiteService(OzoneClient gateway, String s3Volume, DataKeys keys) {
                 case SETTINGS -> reply.setSettings(bucket.settings());
                 case ROWS -> reply.setRows(bucket.rows(request.getRows()));
                 case READ -> read(volume, request.getBucket(), request.getRead(), reply);
-                case BUCKETS_AFTER -> {
-                    BucketListing all = new BucketListing(gateway, s3Volume);
-                    reply.getBucketsBuilder().setFrozen(all.isFrozen()).mergeFrom(all.after(request.getBucketsAfter()));
-                }
+                case BUCKETS_AFTER ->
+                    reply.setBuckets(new BucketListing(gateway, s3Volume).after(request.getBucketsAfter()));
+                case STATE -> reply.setState(state());
                 case IDENTITIES_AFTER ->
                     reply.setIdentities(IdentityUnits.page(gateway.identities(), request.getIdentitiesAfter()));
                 case SECRET_OF -> reply.setSecret(gateway.mirrors(s3Volume).secretOf(request.getSecretOf()));
@@ -52,6 +51,30 @@ public record SiteService(OzoneClient gateway, String s3Volume, DataKeys keys) {
             reply.clear().setError(e.code().name()).setMessage(String.valueOf(e.getMessage()));
         }
         return reply.build();
+    }
+
+    /**
+     * @throws OzoneException when this cluster serves no site. One that follows another is behind it, and may still have
+     *     a key that was revoked there
+     */
+    SiteState state() {
+        Mirrors mirrors = gateway.mirrors(s3Volume);
+        List<Remote> sites = mirrors.remotes().stream().filter(Remote::getSite).toList();
+        if (sites.isEmpty()) {
+            throw ErrorCode.PERMISSION_DENIED.failure(
+                    "This cluster serves no site until it has one itself. Run 'ozone mirror remote add --site' here too");
+        }
+        List<Mirror> following = sites.stream()
+                .flatMap(remote -> mirrors.find(MirrorNames.ofAllBuckets(remote.getName())).stream())
+                .toList();
+        if (!following.stream().allMatch(Mirror::getWaiting)) {
+            throw ErrorCode.PERMISSION_DENIED.failure(
+                    "This cluster follows a site itself, and can be followed after its promotion");
+        }
+        return SiteState.newBuilder()
+                .setFrozen(!following.isEmpty())
+                .setHistory(mirrors.history())
+                .build();
     }
 
     private void read(String volume, String bucket, SiteRead read, SiteReply.Builder reply) {

@@ -50,6 +50,10 @@ record SiteSource(Function<SiteRequest, SiteReply> calls, String name) {
         return call(SiteRequest.newBuilder().setRows(query)).getRows();
     }
 
+    SiteState state() {
+        return call(SiteRequest.newBuilder().setState(true)).getState();
+    }
+
     SiteBuckets bucketsAfter(String position) {
         return call(SiteRequest.newBuilder().setBucketsAfter(position)).getBuckets();
     }
