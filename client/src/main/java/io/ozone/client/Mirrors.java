@@ -19,6 +19,7 @@ import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.ReportMirrorCommand;
+import io.ozone.wire.om.ServiceListQuery;
 import io.ozone.wire.om.SetRemoteCommand;
 import io.ozone.wire.om.SettledKeys;
 import java.util.ArrayList;
@@ -147,6 +148,13 @@ public final class Mirrors {
                                 .setAccessId(accessId)
                                 .setWithPrincipal(true)))
                 .getS3Secret();
+    }
+
+    /** A number that changes when this cluster's namespace is replaced, or returns to a backup. */
+    public long history() {
+        return query(OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance()))
+                .getServices()
+                .getHistory();
     }
 
     public String nameOf(Mirror mirror) {

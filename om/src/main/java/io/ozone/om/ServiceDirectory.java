@@ -32,7 +32,7 @@ final class ServiceDirectory {
     }
 
     Services list() {
-        Services.Builder services = defaults.toBuilder();
+        Services.Builder services = defaults.toBuilder().setHistory(node.epoch().getIncarnation());
         OmPeers group = peers;
         if (group != null) {
             String leader = node.leaderId().orElse("");

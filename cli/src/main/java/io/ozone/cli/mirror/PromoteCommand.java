@@ -62,6 +62,17 @@ final class PromoteCommand extends RequestCommand {
         if (force && readThrough) {
             throw ErrorCode.INVALID_ARGUMENT.failure("--force ends a mirror, so it excludes --read-through");
         }
+        try {
+            run(mirrors, names);
+        } finally {
+            // Nothing else tells the times of the buckets that were promoted before a failure.
+            if (!outcomes.isEmpty()) {
+                show(selection.isAll(), outcomes);
+            }
+        }
+    }
+
+    private void run(Mirrors mirrors, List<String> names) throws InterruptedException {
         if (readThrough) {
             readThrough(mirrors, names);
         } else if (force) {
@@ -73,7 +84,6 @@ final class PromoteCommand extends RequestCommand {
         } else {
             promote(mirrors, names);
         }
-        show(selection.isAll(), outcomes);
     }
 
     /** The row for all buckets comes last. Its last pass can find further buckets, and then waits for these. */
@@ -181,7 +191,10 @@ final class PromoteCommand extends RequestCommand {
             lines.add("  If it has object lock, it also has a part of a later round.");
         }
         if (last.getState().getCopied().getFindingCount() > 0) {
-            lines.add("  These were not copied:");
+            lines.add(
+                    last.getSite() && !Selection.isOfAllBuckets(name)
+                            ? "  These were not copied. If an earlier round had them, a snapshot before-losses-* keeps it:"
+                            : "  These were not copied:");
             lines.addAll(MirrorText.findings(last.getState().getCopied()));
         }
         Map<String, @Nullable Object> fields = fields(name, true);

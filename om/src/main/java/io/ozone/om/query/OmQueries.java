@@ -128,6 +128,8 @@ public final class OmQueries {
         BucketIds.check(rows.stored(), followed);
         if (bucket != null && bucket.getReadThrough() != 0) {
             SettledKeyQueries.requireSettled(rows, bucket, followed);
+        } else if (bucket != null && bucket.getBetweenRounds()) {
+            SiteQueries.refuseKeys(bucket, followed);
         }
         OmAnswer answer = handlers.get(query.getQueryCase()).answer(rows, followed);
         if (!needsSnapshot(query)) {

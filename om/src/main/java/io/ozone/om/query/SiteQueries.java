@@ -19,11 +19,19 @@ import io.ozone.wire.om.ListRowsQuery;
 import io.ozone.wire.om.LookupKeyQuery;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmQuery;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** What gateways read to follow another site, and to serve one. */
 @NullMarked
 final class SiteQueries {
+    private static final Set<OmQuery.QueryCase> OF_KEYS = Set.of(
+            OmQuery.QueryCase.LOOKUP_KEY,
+            OmQuery.QueryCase.LIST_KEYS,
+            OmQuery.QueryCase.LIST_KEY_VERSIONS,
+            OmQuery.QueryCase.GET_PATH,
+            OmQuery.QueryCase.LIST_DIRECTORY);
+
     private SiteQueries() {}
 
     static OmAnswer rows(Reader reader, ListRowsQuery query) {
@@ -41,6 +49,17 @@ final class SiteQueries {
                         .addAllFollowers(Followers.of(reader, Rows.bucket(query.getVolume(), query.getBucket()))
                                 .keySet()))
                 .build();
+    }
+
+    /** The source may have deleted secrets before it has opened the bucket, or closed it before it has stored them. */
+    static void refuseKeys(Bucket bucket, OmQuery query) {
+        boolean isCopier = query.getCaller().getGateway() && query.getCaller().getOwn();
+        if (!isCopier && OF_KEYS.contains(query.getQueryCase())) {
+            throw new Refusal(
+                    ErrorCode.BUSY,
+                    "The rights of bucket " + bucket.getName() + " have changed at its source. It can be read again"
+                            + " when the keys of that moment have arrived");
+        }
     }
 
     /** The rows from which a lookup in a hidden snapshot is answered. */

@@ -7,7 +7,6 @@ import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.common.time.Clock;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.om.Mirror;
-import io.ozone.wire.om.MirrorPass;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.ReportMirrorCommand.Step;
 import java.security.SecureRandom;
@@ -138,7 +137,12 @@ public final class Copier implements AutoCloseable {
 
     /** A round costs only its changes, so it rests until the next poll. */
     private long restNanos(Mirror mirror) {
-        return mirror.getSite() && mirror.getLease() == 0 ? pollNanos / 2 : intervalNanos;
+        if (!mirror.getSite() || mirror.getLease() != 0) {
+            return intervalNanos;
+        }
+        boolean isAwaited = mirror.getRequest().getNumber()
+                > mirror.getState().getAnswered().getRequest();
+        return isAwaited ? 0 : pollNanos / 2;
     }
 
     private long unchangedNanos(Mirror mirror, long now) {

@@ -147,7 +147,9 @@ public final class MirrorLease {
     private synchronized void stopFor(RuntimeException failure) {
         String obstacle = Failures.describe(failure);
         LOG.debug("Mirror {} has stopped", name(), failure);
-        if (!mirror.getState().getObstacle().equals(obstacle)) {
+        // Each command of an administrator ends the lease.
+        boolean hasLostLease = failure instanceof OzoneException e && e.code() == ErrorCode.SESSION_NOT_FOUND;
+        if (!hasLostLease && !mirror.getState().getObstacle().equals(obstacle)) {
             LOG.warn("Mirror {} is tried again later: {}", name(), obstacle);
         }
         leavePass(stopped -> stopped.setObstacle(obstacle));

@@ -1,6 +1,7 @@
 package io.ozone.s3.mirror;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.server.s3.S3Clients;
 import io.ozone.wire.om.Remote;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -11,27 +12,18 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
-import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
-import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
-import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
-import software.amazon.awssdk.core.retry.RetryMode;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
-import software.amazon.awssdk.http.apache5.ProxyConfiguration;
-import software.amazon.awssdk.profiles.ProfileFile;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Creates clients that call their remote and nothing else: they search for no credentials, region or proxy. */
@@ -45,7 +37,8 @@ final class RemoteClients {
 
     /** @param connections besides those of {@link PartThreads} */
     static S3Client connect(Remote remote, RemoteAddresses addresses, int connections) {
-        Apache5HttpClient.Builder http = S3Clients.http().dnsResolver(addresses).maxConnections(connections + PartThreads.MOST);
+        Apache5HttpClient.Builder http =
+                S3Clients.http().dnsResolver(addresses).maxConnections(connections + PartThreads.MOST);
         if (!remote.getTrustedRoots().isEmpty()) {
             TrustManager[] trust = trustOf(remote);
             http.tlsTrustManagersProvider(() -> trust);

@@ -75,7 +75,9 @@ public final class CopySettings {
             if (!present.getConfigurationsList().contains(one)) {
                 NotificationRules rules =
                         one.getNotification().toBuilder().setUntested(true).build();
-                Notifications.begin(tx, stamp, whole.getCaller(), bucket, rules, command.getNotificationLimit());
+                if (command.getNotificationLimit() != 0) {
+                    Notifications.begin(tx, stamp, whole.getCaller(), bucket, rules, command.getNotificationLimit());
+                }
                 Configurations.put(tx, stamp, bucket, one);
             }
         }

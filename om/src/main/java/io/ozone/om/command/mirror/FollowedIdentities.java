@@ -2,6 +2,7 @@ package io.ozone.om.command.mirror;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.FollowedNames;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
@@ -11,6 +12,7 @@ import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.SetS3SecretCommand;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

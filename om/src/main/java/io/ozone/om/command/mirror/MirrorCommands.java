@@ -136,7 +136,7 @@ public final class MirrorCommands {
         if (command.getEndsRound() && MirrorNames.isOfAllBuckets(mirror)) {
             mirror.clearWaiting();
         } else if (command.getEndsRound()) {
-            Followers.keepOwn(tx, stamp, command.getVolume(), command.getBucket());
+            OwnRounds.keep(tx, stamp, mirror, command.getState().getRunning().getFindingCount() == 0);
         }
         if (command.getStep() == ReportMirrorCommand.Step.RELEASE) {
             mirror.clearLease();
@@ -150,12 +150,13 @@ public final class MirrorCommands {
                 whole.getCopySettings().getVolume(), whole.getCopySettings().getBucket());
         Mirror mirror = requireLease(tx, row, whole.getMirror().getLease());
         if (mirror.getWaiting()) {
-            Followers.keepOwn(tx, stamp, mirror.getVolume(), mirror.getBucket());
+            OwnRounds.keep(tx, stamp, mirror, true);
             Followers.of(tx, row).keySet().stream()
                     .filter(id -> !id.equals(Followers.OWN))
                     .forEach(id -> Followers.release(tx, stamp, row, id, 0));
         }
         CopySettings.apply(tx, stamp, whole);
+        OwnRounds.closeIfRightsDiffer(tx, mirror);
         return store(tx, mirror.toBuilder().clearWaiting());
     }
 

@@ -3,9 +3,6 @@ package io.ozone.om.command.mirror;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.kv.Tx;
-import io.ozone.om.command.snapshot.Followers;
-import io.ozone.om.command.snapshot.PurgeSnapshot;
-import io.ozone.om.command.snapshot.RestoreSnapshot;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
@@ -15,7 +12,6 @@ import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorOrBuilder;
 import io.ozone.wire.om.OmReply;
-import java.util.Optional;
 
 /** Makes a mirror an ordinary bucket. */
 final class Promotion {
@@ -23,22 +19,17 @@ final class Promotion {
 
     static OmReply afterLastPass(Tx tx, Stamp stamp, MirrorOrBuilder mirror) {
         end(tx, mirror);
-        Followers.release(tx, stamp, row(mirror), Followers.OWN, PurgeSnapshot.BATCH);
-        return OmReply.getDefaultInstance();
+        return hasRounds(mirror) ? OwnRounds.end(tx, stamp, mirror) : OmReply.getDefaultInstance();
     }
 
-    /**
-     * Undoes the round that is under way, so the bucket is as its source was at one moment. It then replies with the
-     * snapshot that keeps that round. {@code FollowerExpiry} later deletes the snapshot that is restored.
-     */
+    /** The mirror of a site undoes the round that is under way, so it is as its source was at one moment. */
     static OmReply force(Tx tx, Stamp stamp, MirrorOrBuilder mirror) {
-        Optional<Long> lastRound = Followers.findChangedOwn(tx, row(mirror));
-        // A restore would delete locked versions.
-        if (lastRound.isEmpty() || bucket(tx, mirror).getObjectLock()) {
-            return afterLastPass(tx, stamp, mirror);
-        }
         end(tx, mirror);
-        return RestoreSnapshot.begin(tx, stamp, bucket(tx, mirror), lastRound.get(), "");
+        return hasRounds(mirror) ? OwnRounds.returnToLast(tx, stamp, mirror) : OmReply.getDefaultInstance();
+    }
+
+    private static boolean hasRounds(MirrorOrBuilder mirror) {
+        return mirror.getSite() && !MirrorNames.isOfAllBuckets(mirror);
     }
 
     /** Gives the bucket to the clients. The mirror continues, for the keys that are not settled. */

@@ -71,6 +71,13 @@ public final class ContinueRestore {
         if (position.isEmpty()) {
             stored.delete(OmTables.SNAPSHOT_RESTORES, bucketRow);
             Snapshots.changeSummary(stored, bucketRow, SnapshotSummary.Builder::clearBeforeRestore);
+            // The restore of a forced promotion has brought the keys that fit the bucket's rights.
+            stored.get(OmTables.BUCKETS, bucketRow)
+                    .filter(Bucket::getBetweenRounds)
+                    .ifPresent(row -> stored.put(
+                            OmTables.BUCKETS,
+                            bucketRow,
+                            row.toBuilder().clearBetweenRounds().build()));
         } else {
             stored.put(
                     OmTables.SNAPSHOT_RESTORES,

@@ -12,6 +12,7 @@ import io.ozone.om.state.Rows;
 import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.BeginRound;
 import io.ozone.wire.om.BegunRound;
+import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.CreateSnapshotCommand;
 import io.ozone.wire.om.Follower;
 import io.ozone.wire.om.Mirror;
@@ -86,25 +87,13 @@ public final class Followers {
         }
     }
 
-    /** Makes the mirror's present state the one to which a forced promotion returns. */
-    public static void keepOwn(Tx tx, Stamp stamp, String volume, String bucket) {
-        String bucketRow = Rows.bucket(volume, bucket);
-        if (findOwn(tx, bucketRow).isEmpty() || findChangedOwn(tx, bucketRow).isPresent()) {
-            CreateSnapshotCommand hidden = CreateSnapshotCommand.newBuilder()
-                    .setVolume(volume)
-                    .setBucket(bucket)
-                    .build();
-            take(tx, stamp, hidden, OWN, number -> false);
-        }
-    }
-
-    private static Optional<Long> findOwn(Reader rows, String bucketRow) {
-        return find(rows, bucketRow, OWN).getSnapshotsList().stream().findFirst();
-    }
-
-    /** The snapshot of the mirror's last complete round, if a later round has changed the bucket. */
-    public static Optional<Long> findChangedOwn(Reader rows, String bucketRow) {
-        return findOwn(rows, bucketRow).filter(number -> Snapshots.hasChanges(rows, bucketRow, number));
+    /** Takes a snapshot of a mirror itself. */
+    public static void takeOwn(Tx tx, Stamp stamp, Bucket bucket, Predicate<Long> keeps) {
+        CreateSnapshotCommand hidden = CreateSnapshotCommand.newBuilder()
+                .setVolume(bucket.getVolume())
+                .setBucket(bucket.getName())
+                .build();
+        take(tx, stamp, hidden, OWN, keeps);
     }
 
     private static void take(Tx tx, Stamp stamp, CreateSnapshotCommand command, String id, Predicate<Long> keeps) {
@@ -168,7 +157,11 @@ public final class Followers {
         return row.substring(Rows.bucketOf(row).length() + 1);
     }
 
-    private static Follower find(Reader rows, String bucketRow, String id) {
+    public static void put(Tx tx, String bucketRow, String id, Follower follower) {
+        tx.put(OmTables.FOLLOWERS, row(bucketRow, id), follower);
+    }
+
+    public static Follower find(Reader rows, String bucketRow, String id) {
         return rows.get(OmTables.FOLLOWERS, row(bucketRow, id)).orElse(Follower.getDefaultInstance());
     }
 

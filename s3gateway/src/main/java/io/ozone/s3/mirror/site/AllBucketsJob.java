@@ -1,7 +1,5 @@
 package io.ozone.s3.mirror.site;
 
-import software.amazon.awssdk.services.s3.model.Bucket;
-
 import io.ozone.client.BucketChange;
 import io.ozone.client.Mirrors;
 import io.ozone.client.OzoneClient;
@@ -23,12 +21,17 @@ import io.ozone.wire.om.MirrorWrite;
 import io.ozone.wire.om.ReportMirrorCommand;
 import io.ozone.wire.om.SiteReply;
 import io.ozone.wire.om.SiteRequest;
+import io.ozone.wire.om.SiteState;
 import io.ozone.wire.om.Volume;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.Bucket;
 
 /**
  * Gives each bucket of a remote a mirror of the same name. It deletes no bucket, and takes over none. At a site, it
@@ -110,16 +113,23 @@ public final class AllBucketsJob {
 
     private void follow(Catalog wanted, Function<SiteRequest, SiteReply> calls) {
         Set<String> volumes = new HashSet<>();
-        wanted.volumes().forEach((name, volume) -> attempt(name, () -> {
-            copyVolume(name, volume);
-            volumes.add(name);
-        }));
+        wanted.volumes()
+                .forEach((name, volume) -> attempt(name, () -> {
+                    copyVolume(name, volume);
+                    volumes.add(name);
+                }));
         local.links().forEach((name, link) -> attempt(name, () -> removeIfGone(name, link, wanted)));
         Set<String> copies = new HashSet<>();
         wanted.buckets().forEach((name, there) -> {
             if (volumes.contains(mirrors.volumeOf(name))) {
                 attempt(name, () -> {
-                    adopt(name, there, suffix -> new SiteSource(calls, there).settings().getFollowersList().contains(suffix));
+                    adopt(
+                            name,
+                            there,
+                            suffix -> new SiteSource(calls, there)
+                                    .settings()
+                                    .getFollowersList()
+                                    .contains(suffix));
                     copies.add(name);
                 });
             }

@@ -7,13 +7,9 @@ import io.ozone.client.Page;
 import io.ozone.client.VolumeInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.wire.om.Bucket;
-import io.ozone.wire.om.Mirror;
-import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.SiteBuckets;
 import io.ozone.wire.om.Volume;
-import java.util.List;
 import java.util.Set;
 
 /** Lists the volumes and buckets of this cluster, for itself and for a site that follows them all. */

@@ -33,7 +33,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param copier the gateway's own client, with the lease
  * @param mirrors of the same client
  */
-record IdentitySync(SiteSource source, Runnable requireSameHistory, OzoneClient copier, Mirrors mirrors, PassRun pass, Clock clock) {
+record IdentitySync(
+        SiteSource source,
+        Runnable requireSameHistory,
+        OzoneClient copier,
+        Mirrors mirrors,
+        PassRun pass,
+        Clock clock) {
     private static final int READINGS = 5;
 
     /** After a switch, the identities that the other site has got from this one follow that site. */

@@ -6,6 +6,7 @@ import io.ozone.client.Identities;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.FollowedNames;
 import io.ozone.common.identity.IdentityNames;
+import io.ozone.wire.om.IamUser;
 import io.ozone.wire.om.IdentityList;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.NamedIdentity;

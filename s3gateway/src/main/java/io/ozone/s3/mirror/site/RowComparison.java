@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.client.KeyInfo;
+import io.ozone.client.VersionName;
 import io.ozone.common.snapshot.PortableKeys;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.mirror.Failures;
@@ -23,7 +24,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Names the differences of one name between the source's snapshot and the mirror. It changes nothing. */
+/** Names the differences of one name between the source's snapshot and the mirror.
+ * It repairs only bad bytes, which no round would notice. */
 record RowComparison(SiteTarget target, RowCopy copies, DataKeys keys, boolean readsBytes) implements RowStep {
     @Override
     public boolean isNeeded(Name name) {
@@ -31,7 +33,7 @@ record RowComparison(SiteTarget target, RowCopy copies, DataKeys keys, boolean r
     }
 
     @Override
-    public void run(Name name, MirrorPass.Builder counts) {
+    public void run(Name name, MirrorPass.Builder counts) throws IOException {
         List<PortableRow> local = name.local().orElseThrow();
         Map<String, PortableRow> unmatched = new LinkedHashMap<>();
         local.forEach(one -> unmatched.put(idOf(one), one));
@@ -42,7 +44,8 @@ record RowComparison(SiteTarget target, RowCopy copies, DataKeys keys, boolean r
                 counts.addFindings(RowStep.finding(version, "Only the source has it"));
             } else {
                 shared.add(idOf(version));
-                difference(version, copy).ifPresent(reason -> counts.addFindings(RowStep.finding(version, reason)));
+                difference(version, copy, copy.equals(local.getLast()))
+                        .ifPresent(reason -> counts.addFindings(RowStep.finding(version, reason)));
             }
         }
         unmatched.values().forEach(one -> counts.addFindings(RowStep.finding(one, "Only the mirror has it")));
@@ -58,16 +61,28 @@ record RowComparison(SiteTarget target, RowCopy copies, DataKeys keys, boolean r
         return version.getRow().getVersionId();
     }
 
-    private Optional<String> difference(PortableRow version, PortableRow copy) {
+    private Optional<String> difference(PortableRow version, PortableRow copy, boolean isNewest) throws IOException {
         Key wanted = comparable(version.getRow());
         Key found = comparable(copy.getRow());
         if (!wanted.equals(found)) {
             return Optional.of("These differ: " + fieldsThatDiffer(wanted, found));
         }
         try {
-            return readsBytes && !wanted.getDeleteMarker() ? differenceOfBytes(version) : Optional.empty();
+            Optional<String> damage = readsBytes && !wanted.getDeleteMarker() ? findDamage(version) : Optional.empty();
+            // Only this version can be replaced in one step, so that a failure leaves what there is.
+            if (damage.isPresent() && isNewest && idOf(version).equals(VersionName.NULL_ID)) {
+                copies.copy(version);
+                return Optional.of(damage.get() + ". It was copied again");
+            }
+            return damage;
         } catch (NotCopied e) {
             return Optional.of(Failures.describe(e));
+        }
+    }
+
+    private Optional<String> findDamage(PortableRow version) {
+        try {
+            return differenceOfBytes(version);
         } catch (IOException | S3Exception e) {
             return Optional.of("The mirror can't read it: " + Failures.describe(e));
         }

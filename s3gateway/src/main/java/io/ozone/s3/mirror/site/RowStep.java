@@ -23,6 +23,10 @@ interface RowStep {
                     .isPresent();
         }
 
+        long bytes() {
+            return source.stream().mapToLong(one -> one.getRow().getLength()).sum();
+        }
+
         int versions() {
             return 1 + source.size() + local.map(List::size).orElse(0);
         }

@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /** Hands the names of a pass to threads. A directory is done before the names in it. */
@@ -16,10 +16,11 @@ record RowWalk(PassRun pass, RowStep step, Executor workers) {
     /**
      * Walks the source's listing, merged with the mirror's if that is given.
      *
-     * @param pauses is asked after each name
+     * @param pauses is asked after each name, with the lengths of all names so far
      * @return whether the listings have ended
      */
-    boolean walk(RowPages source, Optional<RowPages> local, BooleanSupplier pauses) throws InterruptedException {
+    boolean walk(RowPages source, Optional<RowPages> local, LongPredicate pauses) throws InterruptedException {
+        long bytes = 0;
         do {
             Optional<String> next = Stream.concat(source.peek().stream(), local.flatMap(RowPages::peek).stream())
                     .min(RowPages.ORDER);
@@ -27,8 +28,10 @@ record RowWalk(PassRun pass, RowStep step, Executor workers) {
                 return true;
             }
             String name = next.get();
-            add(new RowStep.Name(name, source.take(name), local.map(pages -> pages.take(name))), name);
-        } while (!pauses.getAsBoolean());
+            RowStep.Name both = new RowStep.Name(name, source.take(name), local.map(pages -> pages.take(name)));
+            add(both, name);
+            bytes += both.bytes();
+        } while (!pauses.test(bytes));
         return false;
     }
 
@@ -37,9 +40,7 @@ record RowWalk(PassRun pass, RowStep step, Executor workers) {
         MirrorPass.Builder counts = MirrorPass.newBuilder()
                 .setPosition(position)
                 .setVersions(name.source().size())
-                .setBytes(name.source().stream()
-                        .mapToLong(one -> one.getRow().getLength())
-                        .sum());
+                .setBytes(name.bytes());
         CompletableFuture<MirrorPass> done;
         if (!step.isNeeded(name)) {
             done = CompletableFuture.completedFuture(counts.build());

@@ -3,7 +3,6 @@ package io.ozone.s3.mirror.site;
 import io.ozone.access.BuiltInPolicy;
 import io.ozone.access.policy.BucketPolicy.Verdict;
 import io.ozone.access.policy.Question;
-import io.ozone.client.Mirrors;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.access.ActionContext;
 import io.ozone.s3.auth.Identity;
@@ -14,8 +13,8 @@ import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
 import io.ozone.s3.store.RecentAnswers;
-import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.SiteRequest;
+import io.ozone.wire.om.SiteState;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -2,6 +2,7 @@ package io.ozone.s3.mirror.site;
 
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.snapshot.PortableRights;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.mirror.Failures;
 import io.ozone.s3.mirror.MirrorLease;
@@ -48,6 +49,7 @@ public final class SiteJob {
 
     private static final Duration VERIFICATIONS = Duration.ofDays(7);
     private static final Duration TURN = Duration.ofSeconds(5);
+    private static final long TURN_BYTES = 1L << 30;
 
     /**
      * @param gateway the gateway's own client
@@ -79,11 +81,9 @@ public final class SiteJob {
                 promote();
                 return;
             }
-            do {
-                beginRound(Kind.COPY);
-                finishRound();
-                continueVerification();
-            } while (lease.request() != 0);
+            beginRound(Kind.COPY);
+            finishRound();
+            continueVerification();
         } catch (SiteSource.RoundLost e) {
             lease.leavePass(state -> state.clearRunning().clearBase());
             throw e;
@@ -114,12 +114,17 @@ public final class SiteJob {
         MirrorState before = lease.state();
         MirrorPass.Builder pass = lease.newPass(before.hasLatest() || purpose == Kind.LAST ? Kind.COPY : Kind.SURVEY);
         BucketSettings own = target.portable().settings();
+        PortableSettings earlier = source.settings().getSettings();
         BegunRound round = source.begin(BeginRound.newBuilder()
                 .setFollower(own.getIdSuffix())
                 .setBase(before.getBase())
                 .setKnown(before.getKnown()));
         // These are read after the snapshot, so the bucket's versioning fits all its rows.
         BucketSettings wanted = source.settings();
+        if (!PortableRights.areEqual(earlier, wanted.getSettings())) {
+            // Neither reading need be the one of the snapshot's moment.
+            throw ErrorCode.BUSY.failure("The source's rights have changed while the round began");
+        }
         boolean endsWait = lease.mirror().getWaiting() && before.getKnown() == 0;
         if (endsWait) {
             requireSuccessor(round, own, wanted, before);
@@ -183,7 +188,7 @@ public final class SiteJob {
         RowWalk names = new RowWalk(pass, sync, workers);
         RowPages changes = listSource(begun, snapshot, state.getBase());
         lease.change(MirrorState.Builder::clearObstacle);
-        names.walk(changes, state.getBase() == 0 ? listMirror(begun) : Optional.empty(), () -> false);
+        names.walk(changes, state.getBase() == 0 ? listMirror(begun) : Optional.empty(), bytes -> false);
         String end = pass.finish().getPosition();
         for (String name : state.getBase() == 0 ? List.<String>of() : state.getRetriesList()) {
             if (!hasFinding(pass.progress(), name)) {
@@ -211,7 +216,7 @@ public final class SiteJob {
     private void survey(MirrorPass begun) throws InterruptedException {
         PassRun pass = lease.continuePass(begun, MirrorState.Builder::setRunning);
         new RowWalk(pass, RowStep.NONE, workers)
-                .walk(listSource(begun, begun.getSnapshot(), 0), Optional.empty(), () -> false);
+                .walk(listSource(begun, begun.getSnapshot(), 0), Optional.empty(), bytes -> false);
         MirrorPass counted = pass.finish();
         lease.leavePass(state -> state.setLatest(counted)
                 .setRunning(MirrorPass.newBuilder()
@@ -242,13 +247,14 @@ public final class SiteJob {
         }
         long snapshot = state.getKnown();
         PassRun pass = lease.continuePass(begun, MirrorState.Builder::setVerifying);
-        RowStep step = new RowComparison(target, copies(snapshot), means.keys(), begun.getKind() == Kind.VERIFY_BYTES);
+        boolean readsBytes = begun.getKind() == Kind.VERIFY_BYTES;
+        RowStep step = new RowComparison(target, copies(snapshot), means.keys(), readsBytes);
         long endNanos = means.clock().nanos() + TURN.toNanos();
         boolean hasEnded = new RowWalk(pass, step, workers)
                 .walk(
                         listSource(begun, snapshot, 0),
                         listMirror(begun),
-                        () -> means.clock().nanos() - endNanos >= 0);
+                        bytes -> means.clock().nanos() - endNanos >= 0 || (readsBytes && bytes > TURN_BYTES));
         pass.finish();
         if (hasEnded) {
             state.getLostSettingsList()
@@ -276,7 +282,10 @@ public final class SiteJob {
                     .setRequest(request)
                     .build());
         }
-        boolean isDue = means.clock().millis() - state.getAnswered().getBegunMillis() > VERIFICATIONS.toMillis();
+        MirrorPass last = state.getAnswered();
+        // A comparison of rows would hide bad bytes again.
+        boolean isDue = means.clock().millis() - last.getBegunMillis() > VERIFICATIONS.toMillis()
+                && (last.getKind() != Kind.VERIFY_BYTES || last.getFindingCount() == 0);
         return Optional.of(lease.newPass(Kind.VERIFY)
                         .setRequest(state.getAnswered().getRequest())
                         .build())

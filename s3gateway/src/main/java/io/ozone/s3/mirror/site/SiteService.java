@@ -4,19 +4,25 @@ import com.google.common.io.ByteStreams;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.client.KeyInfo;
+import io.ozone.client.Mirrors;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PortableBucket;
 import io.ozone.client.ReadRange;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.s3.error.S3Exception;
+import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorWrite;
+import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.SiteRead;
 import io.ozone.wire.om.SiteReply;
 import io.ozone.wire.om.SiteRequest;
+import io.ozone.wire.om.SiteState;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 
 /**
  * Answers the gateways of a second site, whose callers must be authorized. It changes nothing but

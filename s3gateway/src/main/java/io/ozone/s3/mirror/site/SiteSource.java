@@ -16,6 +16,7 @@ import io.ozone.wire.om.SiteBuckets;
 import io.ozone.wire.om.SiteRead;
 import io.ozone.wire.om.SiteReply;
 import io.ozone.wire.om.SiteRequest;
+import io.ozone.wire.om.SiteState;
 import java.util.function.Function;
 
 /**

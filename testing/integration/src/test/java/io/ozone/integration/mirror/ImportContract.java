@@ -336,7 +336,7 @@ abstract class ImportContract {
         put("again", "new", 2);
 
         mirror("resume " + copy);
-        assertThat(tryMirror("promote " + copy).err()).contains("--accept-source");
+        assertThat(tryMirror("promote " + copy).out()).contains("--accept-source");
         assertThat(BucketContent.of(target, copy)).isEqualTo(before);
 
         mirror("resume --accept-source " + copy);

@@ -12,8 +12,10 @@ import io.ozone.harness.Invocation;
 import io.ozone.integration.security.SecureS3;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.s3.mirror.site.SiteWire;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.ListRowsQuery;
+import io.ozone.wire.om.SiteRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -196,7 +198,8 @@ final class SecondSiteIT {
         fillBuckets();
         main.run("sh volume create /data");
         main.run("sh bucket create /data/files --layout FILE_SYSTEM_OPTIMIZED");
-        main.run("sh bucket link /data/files /s3v/files");
+        main.run("sh bucket link /data/files /s3v/inner");
+        main.run("sh bucket link /s3v/inner /s3v/files");
         write(main, "a/b/one", "1");
         write(main, "a/two", "2");
         write(main, "becomes-directory", "3");
@@ -235,6 +238,11 @@ final class SecondSiteIT {
         assertThatThrownBy(() -> standby.s3.deleteBucketPolicy(request -> request.bucket("plain")))
                 .hasMessageContaining("is a mirror");
         assertThatThrownBy(() -> standby.client.revokeS3Secret("alice")).hasMessageContaining("follows the site main");
+        try (S3Client thief = SecureS3.client(standby.cluster, "site", READER_SECRET)) {
+            assertThatThrownBy(() -> SiteWire.over(thief)
+                            .apply(SiteRequest.newBuilder().setSecretOf("alice").build()))
+                    .hasMessageContaining("follows a site itself");
+        }
     }
 
     @Test
@@ -279,7 +287,7 @@ final class SecondSiteIT {
 
     @Test
     @Order(3)
-    void aVerificationNamesPlantedDifferencesAndTheNextRoundRepairsThem() throws Exception {
+    void aVerificationNamesPlantedDifferencesAndTheyAreRepaired() throws Exception {
         Key same = standby.client
                 .portable("s3v", "plain")
                 .rows(ListRowsQuery.newBuilder().setName("a b+c").build())
@@ -298,11 +306,10 @@ final class SecondSiteIT {
         assertThat(verified.out())
                 .contains(
                         "4 differences",
-                        "a b+c: Its bytes differ",
+                        "a b+c: Its bytes differ. It was copied again",
                         "empty: Only the source has it",
                         "extra: Only the mirror has it",
                         "large: These differ: tags");
-        main.put("plain", "a b+c", "a b+c");
         eventually(this::assertEqualSites);
     }
 
@@ -339,14 +346,19 @@ final class SecondSiteIT {
         standby.run("mirror pause plain");
         main.put("plain", "half-1", "arrives");
         main.put("plain", "half-2", "z".repeat(5 << 20));
+        main.s3.deleteBucketPolicy(request -> request.bucket("plain"));
         standby.run("mirror resume plain --bandwidth 1KB");
-        eventually(() -> standby.get("plain", "half-1"));
+        eventually(() -> objectId(standby, "half-1"));
         main.cluster.killOm();
 
         assertThat(standby.run("mirror promote --all main --force"))
                 .contains("Bucket plain is promoted", "may lack the source's changes since", "before-restore-");
         standby.put("plain", "after", "written after the failover");
         assertThatThrownBy(() -> standby.get("plain", "half-1")).hasMessageContaining("404");
+        assertThat(standby.s3
+                        .getBucketPolicy(request -> request.bucket("plain"))
+                        .policy())
+                .contains("alice");
 
         main.cluster.startOm();
         main.cluster.awaitWritable(LONGEST_WAIT);
@@ -384,5 +396,24 @@ final class SecondSiteIT {
         assertThat(standby.get("short-lived", "key")).isEqualTo("kept");
         standby.run("mirror resume short-lived --accept-source");
         eventually(() -> assertThat(BucketContent.of(standby.s3, "short-lived")).isEmpty());
+    }
+
+    @Test
+    @Order(7)
+    void whatTheSecondSiteHasItselfIsReportedAndGivesNoRights() {
+        standby.run("mirror promote short-lived --force");
+        main.s3.deleteBucket(request -> request.bucket("short-lived"));
+        main.s3.createBucket(request -> request.bucket("short-lived"));
+        standby.run("iam group create staff");
+        main.run("iam group create staff");
+        main.run("iam user create bob");
+        main.run("iam group add staff bob");
+
+        eventually(() -> assertThat(standby.run("mirror status main:*"))
+                .contains("short-lived: This cluster has its own bucket", "user/bob: It may do nothing here"));
+        assertThat(standby.client.identities().principal("user/bob").getPrincipal())
+                .satisfies(bob -> assertThat(bob.getUser().getGroupsList()).isEmpty())
+                .satisfies(
+                        bob -> assertThat(bob.getInlinePolicies(0).getValue()).contains("Deny"));
     }
 }

@@ -34,6 +34,7 @@ import io.ozone.om.security.Authorizer;
 import io.ozone.om.security.Origin;
 import io.ozone.om.service.BlockLocator;
 import io.ozone.om.service.OmService;
+import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.Names;
 import io.ozone.om.state.Rows;
 import io.ozone.raft.state.Stamp;
@@ -155,8 +156,9 @@ final class SimulatedOm implements AutoCloseable {
 
     /** Whether a forced promotion would return the mirror to an earlier state. */
     boolean hasHalfRound(String volume, String bucket) {
-        return Followers.findChangedOwn(replica.reader(), Rows.bucket(volume, bucket))
-                .isPresent();
+        String row = Rows.bucket(volume, bucket);
+        List<Long> own = Followers.find(replica.reader(), row, Followers.OWN).getSnapshotsList();
+        return !own.isEmpty() && Snapshots.hasChanges(replica.reader(), row, own.getLast());
     }
 
     List<String> violations() {
