@@ -13,6 +13,7 @@ import io.ozone.om.state.Rows;
 import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.Caller;
+import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.ChangeMirrorCommand;
 import io.ozone.wire.om.ClaimKeyCommand.Step;
 import io.ozone.wire.om.Condition;
@@ -99,6 +100,18 @@ class ReadThroughTest {
     }
 
     private void switchOver() {
+        switchWithoutSettings();
+        replica.must(claimSettings(Step.TAKE));
+        replica.must(claimSettings(Step.SETTLE));
+    }
+
+    private OmCommand claimSettings(Step step) {
+        OmCommand.Builder command = claim(step, 9, 0).toBuilder();
+        command.getClaimKeyBuilder().setKey(ReadThrough.SETTINGS);
+        return command.build();
+    }
+
+    private void switchWithoutSettings() {
         report(ReportMirrorCommand.Step.CONTINUE, MirrorState.newBuilder().setHasSettings(true));
         replica.must(switching());
     }
@@ -163,6 +176,39 @@ class ReadThroughTest {
                 ReportMirrorCommand.Step.CONTINUE,
                 MirrorState.newBuilder().setHasSettings(true).setFileTree(true));
         assertThat(replica.refused(switching())).isEqualTo(ErrorCode.NOT_IMPLEMENTED);
+    }
+
+    @Test
+    void nothingChangesUntilTheSettingsAreCopiedAfterTheSwitch() {
+        switchWithoutSettings();
+        OmCommand versioning = Commands.versioning(V, B, Versioning.ENABLED);
+        OmCommand.Builder copy = ofCopier(versioning, 9).toBuilder();
+        copy.getMirrorBuilder().setClaimedKey(ReadThrough.SETTINGS);
+        replica.must(claimSettings(Step.TAKE));
+
+        for (OmCommand command : List.of(
+                put(),
+                Commands.delete(V, B, KEY),
+                claim(Step.TAKE, 1, 0),
+                versioning,
+                Commands.unconfigure(V, B, "", BucketConfigurationKind.LIFECYCLE))) {
+            assertThat(replica.refused(ofGateway(command))).as("%s", command).isEqualTo(ErrorCode.KEY_NOT_SETTLED);
+        }
+        replica.must(copy.build());
+        replica.must(claimSettings(Step.SETTLE));
+
+        replica.must(Commands.versioning(V, B, Versioning.SUSPENDED));
+        assertThat(replica.refused(copy.build())).isEqualTo(ErrorCode.SESSION_NOT_FOUND);
+    }
+
+    @Test
+    void omItselfAbortsAnOldUpload() {
+        switchOver();
+        replica.must(ofGateway(put()));
+        replica.must(ofGateway(Commands.of(Commands.upload(V, B, KEY))));
+
+        replica.must(Commands.abortUpload(V, B, KEY, Rows.uploadId(replica.index())));
+        assertThat(replica.rows(OmTables.UPLOADS)).isEmpty();
     }
 
     @Test

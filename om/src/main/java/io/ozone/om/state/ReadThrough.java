@@ -14,6 +14,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ReadThrough {
+    /**
+     * The bucket's settings are claimed, copied and settled under this name, which no key has. They come before all
+     * keys, because the source may have got versioning or object lock since a pass has read them.
+     */
+    public static final String SETTINGS = "";
+
     private ReadThrough() {}
 
     /** Empty = the bucket does not read through, or does not exist. */
@@ -42,7 +48,8 @@ public final class ReadThrough {
             requireTrustedSource(rows, bucket);
             throw new Refusal(
                     ErrorCode.KEY_NOT_SETTLED,
-                    "Key " + key + " is still being copied into bucket " + bucket.getName() + "; repeat the request");
+                    (key.equals(SETTINGS) ? "The source's settings are" : "Key " + key + " is")
+                            + " still being copied into bucket " + bucket.getName() + "; repeat the request");
         }
     }
 

@@ -22,15 +22,22 @@ final class KeySettler {
     /** Most keys have few versions, and many other keys can begin with their names. */
     private static final int FIRST_PAGE = 8;
 
+    /** OM's name for the bucket's settings, which it wants settled before any key. */
+    private static final String SETTINGS = "";
+
     private final MirrorJob.Means means;
     private final Mirror mirror;
     private final long readThrough;
+    private final SourceSettings settings;
     private final SourceObjects source;
     private final IntConsumer pace;
     private final String owner;
     private final PartThreads partThreads = new PartThreads();
 
-    /** @param readThrough the bucket's number */
+    /**
+     * @param readThrough the bucket's number
+     * @param settings read after that number, and so after the writes to the source have stopped
+     */
     KeySettler(
             MirrorJob.Means means,
             Mirror mirror,
@@ -42,6 +49,7 @@ final class KeySettler {
         this.mirror = mirror;
         this.readThrough = readThrough;
         this.source = new SourceObjects(s3, mirror.getSourceBucket(), settings.hasVersions(), settings.hasLocks());
+        this.settings = settings;
         this.pace = pace;
         this.owner = means.store().bucket(mirror.getBucket()).owner();
     }
@@ -64,6 +72,17 @@ final class KeySettler {
     long requireSameSource() {
         SourceListing listing = new SourceListing(source.s3(), source.bucket(), source.hasVersions());
         return SourceIdentity.requireSame(source.s3(), mirror, listing, unfiltered());
+    }
+
+    /** Copies the settings once, before clients can change them or any key. */
+    void settleSettings() throws InterruptedException {
+        KeyClaim claim = new KeyClaim(means.store().mirrors(), mirror.getBucket(), readThrough, SETTINGS);
+        if (claim.take(means.clock())) {
+            try (claim) {
+                settings.applyTo(means.store().mirroring(owner, claim.right()), mirror.getBucket());
+                claim.settle();
+            }
+        }
     }
 
     /**

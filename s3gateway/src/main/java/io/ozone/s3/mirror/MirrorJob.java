@@ -48,14 +48,16 @@ public final class MirrorJob {
         MirrorPass begun = choosePass();
         MirrorPass.Kind kind = begun.getKind();
         boolean verifies = kind == MirrorPass.Kind.VERIFY || kind == MirrorPass.Kind.VERIFY_BYTES;
-        SourceSettings settings = new SourceSettings(s3, mirror.getSourceBucket());
+        SourceSettings settings = new SourceSettings(
+                s3, mirror.toBuilder().setState(lease.state()).build());
         SourceListing source = new SourceListing(s3, mirror.getSourceBucket(), settings.hasVersions());
         long created = SourceIdentity.requireSame(s3, mirror, source, store);
         if (!verifies) {
             settings.applyTo(store, bucket);
         }
         boolean isFileTree = source.forOneWalk() instanceof DirectoryListing;
-        lease.change(state -> state.clearObstacle()
+        lease.change(state -> settings.noteIn(state)
+                .clearObstacle()
                 .setSourceCreatedMillis(created)
                 .setHasSettings(state.getHasSettings() || !verifies)
                 .setFileTree(isFileTree)

@@ -25,14 +25,16 @@ record SettlingPass(MirrorJob.Means means, MirrorLease lease) {
         String bucket = mirror.getBucket();
         long readThrough =
                 means.store().mirrors().settled(bucket, List.of(), List.of()).getReadThrough();
-        SourceSettings settings = new SourceSettings(s3, mirror.getSourceBucket());
+        SourceSettings settings = new SourceSettings(s3, mirror);
         KeySettler settler = new KeySettler(means, mirror, readThrough, s3, settings, lease.pace());
         long created = settler.requireSameSource();
-        // Either side may have changed a setting. Copying it could undo a client's change.
+        settler.settleSettings();
+        // Either side may have changed a setting since. Copying it could undo a client's change.
         List<String> lost = new ArrayList<>(settings.lost());
         settings.compareWith(settler.unfiltered(), bucket)
                 .forEach(name -> lost.add(name + ": the source's differs, and the bucket keeps its own"));
-        lease.change(state -> state.clearObstacle()
+        lease.change(state -> settings.noteIn(state)
+                .clearObstacle()
                 .setSourceCreatedMillis(created)
                 .clearLostSettings()
                 .addAllLostSettings(lost));

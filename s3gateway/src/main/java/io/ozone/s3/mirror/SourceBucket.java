@@ -39,19 +39,20 @@ public final class SourceBucket {
     private final SourceReads reads;
 
     /**
-     * Reads the source's settings, and fails if the source is another bucket than before.
+     * Reads the source's settings and settles them. It fails if the source is another bucket than before.
      *
      * @param readThrough the bucket's number
      */
-    public SourceBucket(MirrorJob.Means means, Mirror mirror, long readThrough, S3Client s3) {
+    public SourceBucket(MirrorJob.Means means, Mirror mirror, long readThrough, S3Client s3)
+            throws InterruptedException {
         this.means = means;
         this.mirror = mirror;
         // A client waits for these copies, so the mirror's bandwidth does not apply.
-        this.settler = new KeySettler(
-                means, mirror, readThrough, s3, new SourceSettings(s3, mirror.getSourceBucket()), bytes -> {});
+        this.settler = new KeySettler(means, mirror, readThrough, s3, new SourceSettings(s3, mirror), bytes -> {});
         this.pages = new SourcePages(s3, mirror.getSourceBucket());
         this.reads = new SourceReads(settler.source(), mirror, settler.owner());
         settler.requireSameSource();
+        settler.settleSettings();
     }
 
     public static S3Client connect(Remote remote, RemoteAddresses addresses, int connections) {

@@ -4,6 +4,7 @@ import io.ozone.s3.operation.object.ObjectHeaders;
 import io.ozone.wire.om.KeyLock;
 import io.ozone.wire.om.RetentionMode;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -86,7 +87,8 @@ record SourceObjects(S3Client s3, String bucket, boolean hasVersions, boolean ha
     /** Ceph and SeaweedFS answer 404 for every delete marker, so the key's own listing must confirm that answer. */
     private boolean isListedAlone(Version marker) {
         SourcePages pages = new SourcePages(s3, bucket);
-        return hasVersions && DirectoryListing.shows((prefix, after) -> pages.versions(prefix, "/", after), marker);
+        return idOf(marker) != null
+                && DirectoryListing.shows((prefix, after) -> pages.versions(prefix, "/", after), marker);
     }
 
     /** The headers that S3 stores with an object. */
@@ -154,13 +156,15 @@ record SourceObjects(S3Client s3, String bucket, boolean hasVersions, boolean ha
         }
     }
 
+    /** Empty = the answer is no error document of S3. */
     static String codeOf(S3Exception failure) {
         return failure.awsErrorDetails() == null
                 ? ""
-                : String.valueOf(failure.awsErrorDetails().errorCode());
+                : Objects.toString(failure.awsErrorDetails().errorCode(), "");
     }
 
+    /** Without its id, the answer would be about another version. */
     private @Nullable String idOf(Version version) {
-        return hasVersions ? version.id() : null;
+        return hasVersions || !version.isNull() ? version.id() : null;
     }
 }

@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /**
- * Shows the source's objects as their copies will be, for the reads during a long copy.
+ * Shows the source's objects as their copies will be, for the reads of keys that are not settled.
  *
  * @param owner of the bucket, and of all copies
  */

@@ -8,6 +8,8 @@ import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.EncryptionScheme;
+import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.MirrorState;
 import io.ozone.wire.om.Versioning;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -51,9 +53,10 @@ final class SourceSettings {
 
     private final List<String> lost = new ArrayList<>();
 
-    SourceSettings(S3Client s3, String source) {
+    /** Fails if the source denies versions or locks that the mirror's state knows of. */
+    SourceSettings(S3Client s3, Mirror mirror) {
         this.s3 = s3;
-        this.source = source;
+        this.source = mirror.getSourceBucket();
         // Without these two, versions or locks would be missing unnoticed, so a refusal stops the mirror.
         versioning = switch (unlessAbsent(() -> s3.getBucketVersioning(request -> request.bucket(source))
                         .statusAsString())
@@ -67,6 +70,7 @@ final class SourceSettings {
                 document(StoredConfiguration.OBJECT_LOCK)
                         .filter(text -> text.contains(">Enabled<"))
                         .map(text -> parse(StoredConfiguration.OBJECT_LOCK, text)));
+        requireNoLess(mirror);
         // Unless today's rules are copied, the mirror has none: earlier ones could delete what the source keeps.
         wanted.put(BucketConfigurationKind.LIFECYCLE, Optional.empty());
         for (StoredConfiguration setting : StoredConfiguration.values()) {
@@ -78,6 +82,21 @@ final class SourceSettings {
             }
         }
         noteLosses();
+    }
+
+    /** Otherwise a wrong answer would make a copier delete versions, or settle a key without them. */
+    private void requireNoLess(Mirror mirror) {
+        MirrorState known = mirror.getState();
+        if ((known.getSourceHasVersions() && !hasVersions()) || (known.getSourceHasLocks() && !hasLocks())) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "Bucket %s has lost its versioning or object lock at the source, so it may be another one."
+                            + " 'ozone mirror resume %s --accept-source' follows it, and deletes what it lacks",
+                    source, mirror.getBucket());
+        }
+    }
+
+    MirrorState.Builder noteIn(MirrorState.Builder state) {
+        return state.setSourceHasVersions(hasVersions()).setSourceHasLocks(hasLocks());
     }
 
     boolean hasVersions() {
@@ -161,10 +180,13 @@ final class SourceSettings {
         } catch (io.ozone.s3.error.S3Exception e) {
             lost.add(name + ": " + Failures.describe(e));
         } catch (S3Exception e) {
-            if (e.statusCode() != 403) {
+            if (e.statusCode() == 403) {
+                lost.add(name + ": the remote's key may not read it");
+            } else if (seemsAbsent(e) && SourceObjects.codeOf(e).isEmpty()) {
+                lost.add(name + ": the source answers " + e.statusCode() + " without an error of S3");
+            } else {
                 throw e;
             }
-            lost.add(name + ": the remote's key may not read it");
         }
         return Optional.empty();
     }
@@ -274,14 +296,18 @@ final class SourceSettings {
             return Optional.ofNullable(call.get());
         } catch (S3Exception e) {
             String code = SourceObjects.codeOf(e);
-            if ((e.statusCode() == 404 && !code.equals("NoSuchBucket"))
-                    || e.statusCode() == 405
+            // A proxy that has lost its route answers without a code.
+            if ((seemsAbsent(e) && !code.isEmpty() && !code.equals("NoSuchBucket"))
                     || e.statusCode() == 501
                     || code.equals("NotImplemented")) {
                 return Optional.empty();
             }
             throw e;
         }
+    }
+
+    private static boolean seemsAbsent(S3Exception failure) {
+        return failure.statusCode() == 404 || failure.statusCode() == 405;
     }
 
     private static String nameOf(BucketConfigurationKind kind) {

@@ -161,7 +161,6 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public ObjectStore basedOn(long generation) {
-        SettlingCalls.requireLocal(generation);
         return new OzoneObjectStore(gateway, client.basedOn(generation), volume, shared, bucketIds, withSnapshots);
     }
 
@@ -272,12 +271,12 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public void setVersioning(String bucket, Versioning versioning) {
-        clientOf(bucket).setBucket(volume, bucket, BucketChange.NONE.withVersioning(versioning));
+        changeBucket(bucket, BucketChange.NONE.withVersioning(versioning));
     }
 
     @Override
     public void changeBucket(String bucket, BucketChange change) {
-        clientOf(bucket).setBucket(volume, bucket, change);
+        shared.calls.changeSettings(bucket, () -> clientOf(bucket).setBucket(volume, bucket, change));
     }
 
     @Override
@@ -287,7 +286,8 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public void putConfiguration(String bucket, BucketConfiguration configuration) {
-        clientOf(bucket).putBucketConfiguration(volume, bucket, configuration);
+        shared.calls.changeSettings(
+                bucket, () -> clientOf(bucket).putBucketConfiguration(volume, bucket, configuration));
     }
 
     @Override
@@ -329,7 +329,7 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public void deleteConfiguration(String bucket, BucketConfigurationKind kind) {
-        clientOf(bucket).deleteBucketConfiguration(volume, bucket, kind);
+        shared.calls.changeSettings(bucket, () -> clientOf(bucket).deleteBucketConfiguration(volume, bucket, kind));
     }
 
     @Override
@@ -372,9 +372,12 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public void rename(KeyInfo source, String key, long replacedGeneration, String token, String owner) {
-        SettlingCalls.requireLocal(source.generation());
-        SettlingCalls.requireLocal(replacedGeneration);
-        keysOf(source.bucket()).rename(source, key, replacedGeneration, token, owner);
+        shared.calls.requireLocal(source.generation(), source.bucket(), source.name(), key);
+        shared.calls.requireLocal(replacedGeneration, source.bucket(), key);
+        shared.calls.change(source.bucket(), key, () -> {
+            keysOf(source.bucket()).rename(source, key, replacedGeneration, token, owner);
+            return key;
+        });
     }
 
     @Override
@@ -384,6 +387,7 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public Writer write(String bucket, String key, PutOptions options) {
+        shared.calls.requireLocal(options.condition().getUpdateId(), bucket, key);
         KeyOutputStream stream =
                 shared.calls.change(bucket, key, () -> keysOf(bucket).put(key, options));
         return new StreamWriter(stream, failure -> shared.calls.prepareRepetition(bucket, key, failure));

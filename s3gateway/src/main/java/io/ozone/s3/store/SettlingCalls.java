@@ -6,6 +6,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.s3.store.Sources.Source;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,7 +31,7 @@ final class SettlingCalls {
             return call.get();
         } catch (OzoneException e) {
             return sourceAfter(e, bucket)
-                    .flatMap(source -> source.settleOrRead(key, versionId))
+                    .map(source -> source.head(key, versionId))
                     .orElseGet(call);
         }
     }
@@ -44,7 +45,21 @@ final class SettlingCalls {
             return call.get();
         } catch (OzoneException e) {
             sourceAfter(e, bucket).ifPresent(source -> source.settle(keys.get()));
+        }
+        try {
             return call.get();
+        } catch (OzoneException e) {
+            // The change may have been decided by the source's object, whose generation the copy does not have.
+            throw e.code() == ErrorCode.ATOMIC_WRITE_CONFLICT ? stillCopied() : e;
+        }
+    }
+
+    void changeSettings(String bucket, Runnable call) {
+        try {
+            call.run();
+        } catch (OzoneException e) {
+            Optional<Source> unused = sourceAfter(e, bucket);
+            call.run();
         }
     }
 
@@ -75,14 +90,16 @@ final class SettlingCalls {
     }
 
     ObjectStore.Reader open(KeyInfo object, long offset, long length) {
-        return sourceAfter(stillCopied(), object.bucket())
-                .orElseThrow(SettlingCalls::stillCopied)
-                .open(object, offset, length);
+        Sources known = Objects.requireNonNull(sources);
+        return known.of(object.bucket())
+                .map(source -> source.open(object, offset, length))
+                .orElseGet(() -> known.openCopy(object, offset, length));
     }
 
     /** A change that was decided by the source's object must be decided again by its copy. */
-    static void requireLocal(long generation) {
+    void requireLocal(long generation, String bucket, String... keys) {
         if (generation == Sources.GENERATION) {
+            sourceAfter(stillCopied(), bucket).ifPresent(source -> source.settle(List.of(keys)));
             throw stillCopied();
         }
     }

@@ -13,8 +13,11 @@ public interface Sources extends AutoCloseable {
     /** Marks an object whose bytes are at its source. No command has this number. */
     long GENERATION = Long.MAX_VALUE;
 
-    /** Empty = the bucket no longer reads through. */
+    /** The bucket's settings are settled afterwards. Empty = the bucket no longer reads through. */
     Optional<Source> of(String bucket);
+
+    /** Continues the read of a source's object after its mirror has ended. It fails unless the copy is unchanged. */
+    ObjectStore.Reader openCopy(KeyInfo object, long offset, long length);
 
     @Override
     void close();
@@ -25,11 +28,12 @@ public interface Sources extends AutoCloseable {
         void settle(List<String> keys);
 
         /**
-         * For a key that was not settled at some moment of the request.
+         * For a key that was not settled at some moment of the request. It copies nothing, because authorization calls
+         * it too, and because writes would wait behind the copies.
          *
-         * @return empty = the key is settled now; otherwise the source's version, with {@link #GENERATION}
+         * @return the source's version, with {@link #GENERATION}
          */
-        Optional<KeyInfo> settleOrRead(String key, String versionId);
+        KeyInfo head(String key, String versionId);
 
         ObjectStore.Reader open(KeyInfo object, long offset, long length);
 

@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each key appears as it was at some moment of the request. A round lists both sides for the names, asks OM which
  * are settled, and lists the local side again. The first local listing can't supply the values, because it may have the
  * outdated copy of a key that was settled just after it. A name that is only in the second listing was absent before.
+ *
+ * <p>A page ends between two keys, unless one key has too many versions for it. That key is settled first, because only
+ * OM's markers keep their place when their version is deleted, and when the mirror ends.
  *
  * @param ofVersions otherwise only the keys' values are listed
  */
@@ -35,12 +37,22 @@ record MergedListing(Sides sides, boolean ofVersions, String prefix, String deli
 
     private static final int LEAST_READ = 50;
 
+    /** Clients may have deleted millions of keys that the source still lists. */
+    private static final int MOST_ROUNDS = 16;
+
     /** The two buckets, and OM's knowledge of their keys. */
     interface Sides {
         Page ofSource(boolean ofVersions, String prefix, String delimiter, String afterKey);
 
         /** With the keys that are not settled. */
-        Page local(boolean ofVersions, String prefix, String delimiter, String afterKey, String afterId, int limit);
+        Page local(boolean ofVersions, String prefix, String delimiter, String afterKey, int limit);
+
+        /**
+         * OM's page of the versions of this key, and of the keys that begin with its name.
+         *
+         * @param marker empty = from the key's newest version
+         */
+        VersionPage settleAndList(String key, String marker, int limit);
 
         SettledKeys settled(Collection<String> keys, Collection<String> prefixes);
     }
@@ -53,17 +65,40 @@ record MergedListing(Sides sides, boolean ofVersions, String prefix, String deli
         }
         String after = keyMarker.startsWith(prefix) ? keyMarker : "";
         boolean isKey = !after.isEmpty() && (delimiter.isEmpty() || after.indexOf(delimiter, prefix.length()) < 0);
-        if (isKey && !idMarker.isEmpty() && !result.addVersions(olderVersions(after, idMarker, result.limit))) {
-            return result.page(true);
-        }
-        while (true) {
-            ListedNames source = ListedNames.read(sides.ofSource(ofVersions, prefix, delimiter, after), after);
-            String end = round(source, after, result);
-            if (result.overflows || end == null || result.size() >= Math.min(result.limit, ENOUGH)) {
-                return result.page(result.overflows || end != null);
+        String marker = idMarker;
+        for (String cut = isKey && !idMarker.isEmpty() ? after : null; ; ) {
+            if (cut != null) {
+                VersionPage own = sides.settleAndList(cut, marker, result.limit);
+                if (own.truncated() && own.nextKey().equals(cut)) {
+                    return own;
+                }
+                result.addVersionsOf(cut, own);
+                after = cut;
+            }
+            String end = round(readSource(after), after, result);
+            cut = result.size() == 0 ? result.firstLeftOut : null;
+            marker = "";
+            if (cut != null) {
+                continue;
+            }
+            if (result.overflows() || end == null || result.size() >= Math.min(result.limit, ENOUGH)) {
+                return result.page(result.overflows() || end != null);
+            }
+            if (++result.rounds >= MOST_ROUNDS && mayEnd(result)) {
+                result.lastName = end;
+                return result.page(true);
             }
             after = end;
         }
+    }
+
+    /** Without a delimiter, ListObjects sends no marker. Its clients would take an empty page for the last one. */
+    private boolean mayEnd(Result result) {
+        return ofVersions || !delimiter.isEmpty() || result.size() > 0;
+    }
+
+    private ListedNames readSource(String after) {
+        return ListedNames.read(sides.ofSource(ofVersions, prefix, delimiter, after), after);
     }
 
     /** Returns the last name that the round has covered; null = it has covered all. */
@@ -77,13 +112,20 @@ record MergedListing(Sides sides, boolean ofVersions, String prefix, String deli
         Set<String> changed = Set.copyOf(known.getPrefixesList());
         for (Map.Entry<String, List<KeyVersion>> entry : names.entrySet()) {
             String name = entry.getKey();
-            if (result.overflows || !local.covers(name)) {
+            if (result.overflows() || !local.covers(name)) {
                 break;
             }
             if (!entry.getValue().isEmpty()) {
                 result.addVersions(
                         (isSettled(known, name) ? local : source).entries().getOrDefault(name, List.of()));
-            } else if (changed.contains(name) ? hasKeys(name) : source.entries().containsKey(name)) {
+            } else if (changed.contains(name)) {
+                if (mayHaveKeys(name, result)) {
+                    result.addPrefix(name);
+                }
+                if (result.rounds >= MOST_ROUNDS) {
+                    return name;
+                }
+            } else if (source.entries().containsKey(name)) {
                 result.addPrefix(name);
             }
         }
@@ -96,7 +138,7 @@ record MergedListing(Sides sides, boolean ofVersions, String prefix, String deli
 
     private ListedNames readLocal(String after, int limit) {
         int size = Math.clamp(limit + 2L, LEAST_READ, LARGEST_PAGE);
-        return ListedNames.read(sides.local(ofVersions, prefix, delimiter, after, "", size), after);
+        return ListedNames.read(sides.local(ofVersions, prefix, delimiter, after, size), after);
     }
 
     private static List<String> select(Map<String, List<KeyVersion>> names, Predicate<List<KeyVersion>> wanted) {
@@ -110,34 +152,25 @@ record MergedListing(Sides sides, boolean ofVersions, String prefix, String deli
         return SettledKey.getDefaultInstance().equals(known.getKeysMap().get(key));
     }
 
-    /** Clients may have deleted all that the source has below a common prefix. A settled key saves a call to it. */
-    private boolean hasKeys(String commonPrefix) {
+    /**
+     * Clients may have deleted all that the source has below a common prefix. A settled key saves a call to it. In
+     * doubt the prefix is listed, since an empty one hides nothing.
+     *
+     * @param page counts the further rounds
+     */
+    private boolean mayHaveKeys(String commonPrefix, Result page) {
         MergedListing below = new MergedListing(sides, ofVersions, commonPrefix, "");
-        Result settled = new Result(1);
-        below.round(ListedNames.none(), "", settled);
-        return settled.size() > 0 || !below.page("", "", 1).versions().isEmpty();
-    }
-
-    /** The rest of the key at which the previous page has ended; more than the limit if there are more. */
-    private List<KeyVersion> olderVersions(String key, String id, int limit) {
-        if (!isSettled(sides.settled(List.of(key), List.of()), key)) {
-            List<KeyVersion> all = ListedNames.read(sides.ofSource(true, key, "", ""), "")
-                    .entries()
-                    .getOrDefault(key, List.of());
-            int place = all.stream().map(one -> one.key().versionId()).toList().indexOf(id);
-            return all.subList(place + 1, all.size());
+        Result found = new Result(1);
+        below.round(ListedNames.none(), "", found);
+        String after = "";
+        for (int round = 0; round < MOST_ROUNDS && found.size() == 0 && !found.overflows(); round++) {
+            after = below.round(below.readSource(after), after, found);
+            if (after == null) {
+                return found.size() > 0 || found.overflows();
+            }
+            page.rounds++;
         }
-        List<KeyVersion> older = new ArrayList<>();
-        Supplier<Page> next = () -> sides.local(true, key, "", key, id, limit);
-        while (next != null && older.size() <= limit) {
-            Page page = next.get();
-            List<KeyVersion> own = page.versions().stream()
-                    .filter(one -> one.key().name().equals(key))
-                    .toList();
-            older.addAll(own);
-            next = own.size() == page.versions().size() ? page.next() : null;
-        }
-        return older;
+        return true;
     }
 
     /** One page, which takes entries until one does not fit. */
@@ -145,9 +178,11 @@ record MergedListing(Sides sides, boolean ofVersions, String prefix, String deli
         private final int limit;
         private final List<KeyVersion> versions = new ArrayList<>();
         private final List<String> prefixes = new ArrayList<>();
-        private String lastKey = "";
-        private String lastId = "";
-        private boolean overflows;
+        private String lastName = "";
+        private int rounds;
+
+        /** Null = all entries have fitted. */
+        private @Nullable String firstLeftOut;
 
         Result(int limit) {
             this.limit = limit;
@@ -157,29 +192,42 @@ record MergedListing(Sides sides, boolean ofVersions, String prefix, String deli
             return versions.size() + prefixes.size();
         }
 
-        /** Returns whether all versions of this key fit. */
-        boolean addVersions(List<KeyVersion> ofKey) {
-            List<KeyVersion> fitting = ofKey.subList(0, Math.min(ofKey.size(), limit - size()));
-            overflows = fitting.size() < ofKey.size();
-            if (!fitting.isEmpty()) {
-                versions.addAll(fitting);
-                lastKey = fitting.getLast().key().name();
-                lastId = overflows ? fitting.getLast().key().versionId() : "";
+        boolean overflows() {
+            return firstLeftOut != null;
+        }
+
+        /** Takes all versions of a key, or none. */
+        void addVersions(List<KeyVersion> ofKey) {
+            if (!ofKey.isEmpty() && fits(ofKey.getFirst().key().name(), ofKey.size())) {
+                versions.addAll(ofKey);
             }
-            return !overflows;
+        }
+
+        /** For an empty result, and a page that has the rest of the key. */
+        void addVersionsOf(String key, VersionPage page) {
+            firstLeftOut = null;
+            addVersions(page.versions().stream()
+                    .filter(one -> one.key().name().equals(key))
+                    .toList());
         }
 
         void addPrefix(String name) {
-            overflows = size() == limit;
-            if (!overflows) {
+            if (fits(name, 1)) {
                 prefixes.add(name);
-                lastKey = name;
-                lastId = "";
             }
         }
 
+        private boolean fits(String name, int entries) {
+            if (size() + entries > limit) {
+                firstLeftOut = name;
+                return false;
+            }
+            lastName = name;
+            return true;
+        }
+
         VersionPage page(boolean truncated) {
-            return new VersionPage(versions, prefixes, truncated, truncated ? lastKey : "", truncated ? lastId : "");
+            return new VersionPage(versions, prefixes, truncated, truncated ? lastName : "", "");
         }
     }
 }

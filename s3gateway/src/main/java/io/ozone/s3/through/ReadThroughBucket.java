@@ -15,7 +15,6 @@ import io.ozone.s3.store.Sources;
 import io.ozone.wire.om.SettledKeys;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -37,10 +36,8 @@ record ReadThroughBucket(String bucket, long number, SourceBucket source, Mirror
 
     /** OM's refusal is the moment of the read, and the source does not change. So a later write does not matter. */
     @Override
-    public Optional<KeyInfo> settleOrRead(String key, String versionId) {
-        return copies.awaitBriefly(this, key)
-                ? Optional.empty()
-                : Optional.of(fromSource(() -> source.head(key, versionId)));
+    public KeyInfo head(String key, String versionId) {
+        return fromSource(() -> source.head(key, versionId));
     }
 
     @Override
@@ -76,7 +73,18 @@ record ReadThroughBucket(String bucket, long number, SourceBucket source, Mirror
     }
 
     @Override
-    public Page local(boolean ofVersions, String prefix, String delimiter, String afterKey, String afterId, int limit) {
+    public VersionPage settleAndList(String key, String marker, int limit) {
+        settle(List.of(key));
+        return source.unfiltered().listVersions(bucket, key, marker.isEmpty() ? "" : key, marker, "", limit);
+    }
+
+    @Override
+    public Page local(boolean ofVersions, String prefix, String delimiter, String afterKey, int limit) {
+        return local(ofVersions, prefix, delimiter, afterKey, "", limit);
+    }
+
+    private Page local(
+            boolean ofVersions, String prefix, String delimiter, String afterKey, String afterId, int limit) {
         if (ofVersions) {
             VersionPage page = source.unfiltered().listVersions(bucket, prefix, afterKey, afterId, delimiter, limit);
             return new Page(

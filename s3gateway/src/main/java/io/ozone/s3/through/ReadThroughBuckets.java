@@ -3,12 +3,17 @@ package io.ozone.s3.through;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.UncheckedExecutionException;
+import io.ozone.client.KeyInfo;
 import io.ozone.client.Mirrors;
+import io.ozone.client.VersionName;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.s3.mirror.Failures;
 import io.ozone.s3.mirror.MirrorJob;
 import io.ozone.s3.mirror.RemoteAddresses;
 import io.ozone.s3.mirror.SourceBucket;
+import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.Sources;
+import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.SettledKeys;
 import java.time.Duration;
@@ -24,7 +29,7 @@ public final class ReadThroughBuckets implements Sources {
     /** After this time, a gateway uses the new key of a remote. */
     private static final Duration REMEMBERED = Duration.ofSeconds(10);
 
-    /** Each read during a long copy has one. */
+    /** Each read of a key that is not settled has one. */
     private static final int CONNECTIONS = 1024;
 
     private record Connection(Remote remote, S3Client s3) {}
@@ -63,9 +68,27 @@ public final class ReadThroughBuckets implements Sources {
         }
     }
 
-    private Optional<SourceBucket> open(String bucket, long number) {
-        return mirrors.find(bucket)
-                .map(mirror -> new SourceBucket(means, mirror, number, connect(mirrors.remote(mirror.getRemote()))));
+    private Optional<SourceBucket> open(String bucket, long number) throws InterruptedException {
+        Optional<Mirror> mirror = mirrors.find(bucket);
+        if (mirror.isEmpty()) {
+            return Optional.empty();
+        }
+        S3Client s3 = connect(mirrors.remote(mirror.get().getRemote()));
+        return Optional.of(new SourceBucket(means, mirror.get(), number, s3));
+    }
+
+    @Override
+    public ObjectStore.Reader openCopy(KeyInfo object, long offset, long length) {
+        String id = object.versionId().isEmpty() ? VersionName.NULL_ID : object.versionId();
+        KeyInfo copy = means.store().lookup(object.bucket(), object.name(), id);
+        if (copy.generation() == GENERATION
+                || copy.length() != object.length()
+                || object.etag().isEmpty()
+                || !copy.etag().equals(object.etag())) {
+            throw ErrorCode.KEY_NOT_SETTLED.failure("The object was replaced during this request; repeat it");
+        }
+        // The request has no data key, because the source sends plain bytes.
+        return means.encryption().keyOf(copy.encryption()).read(means.store(), copy, offset, length);
     }
 
     private synchronized S3Client connect(Remote remote) {

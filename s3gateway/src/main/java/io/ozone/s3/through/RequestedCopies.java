@@ -18,65 +18,52 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies the keys that requests need. Requests for one key share its copy, which continues when they give up. */
+/** Copies the keys that changes need. Requests for one key share its copy, which continues when they give up. */
 final class RequestedCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestedCopies.class);
 
     private static final int THREADS = 64;
     private static final int MOST_KEYS = 10_000;
 
-    /** From the start of the copy, so that the later reads of a long copy don't wait. */
-    private static final Duration WAIT_OF_READS = Duration.ofSeconds(1);
-
-    private static final Duration WAIT_OF_WRITES = Duration.ofSeconds(5);
+    private static final Duration WAIT = Duration.ofSeconds(5);
 
     private record Name(long bucket, String key) {}
 
-    private record Copy(CompletableFuture<Boolean> settled, long begunNanos) {}
-
     private final Clock clock;
     private final ExecutorService threads = DaemonThreads.pool("read-through", THREADS);
-    private final Map<Name, Copy> running = new ConcurrentHashMap<>();
+
+    /** False = the copy was not begun, because too many wait. */
+    private final Map<Name, CompletableFuture<Boolean>> running = new ConcurrentHashMap<>();
 
     RequestedCopies(Clock clock) {
         this.clock = clock;
     }
 
-    /** Returns whether the key is settled. A read has another way, so a failed copy is no error. */
-    boolean awaitBriefly(ReadThroughBucket bucket, String key) {
-        Copy copy = begin(bucket, key);
-        try {
-            await(bucket, copy, copy.begunNanos + WAIT_OF_READS.toNanos());
-            return true;
-        } catch (OzoneException e) {
-            return false;
-        }
-    }
-
     void awaitAll(ReadThroughBucket bucket, List<String> keys) {
-        long deadline = clock.nanos() + WAIT_OF_WRITES.toNanos();
-        List<Copy> copies = keys.stream().map(key -> begin(bucket, key)).toList();
+        long deadline = clock.nanos() + WAIT.toNanos();
+        List<CompletableFuture<Boolean>> copies =
+                keys.stream().map(key -> begin(bucket, key)).toList();
         copies.forEach(copy -> await(bucket, copy, deadline));
     }
 
-    private Copy begin(ReadThroughBucket bucket, String key) {
-        Copy copy = new Copy(new CompletableFuture<>(), clock.nanos());
+    private CompletableFuture<Boolean> begin(ReadThroughBucket bucket, String key) {
+        CompletableFuture<Boolean> copy = new CompletableFuture<>();
         if (running.size() >= MOST_KEYS) {
-            copy.settled.complete(false);
+            copy.complete(false);
             return copy;
         }
         Name name = new Name(bucket.number(), key);
-        Copy other = running.putIfAbsent(name, copy);
+        CompletableFuture<Boolean> other = running.putIfAbsent(name, copy);
         if (other != null) {
             return other;
         }
         threads.execute(() -> {
             try {
                 bucket.source().settle(key);
-                copy.settled.complete(true);
+                copy.complete(true);
             } catch (IOException | RuntimeException e) {
                 LOG.debug("A key of the mirror {} was not copied for a request", bucket.bucket(), e);
-                copy.settled.completeExceptionally(e);
+                copy.completeExceptionally(e);
             } finally {
                 running.remove(name);
             }
@@ -84,9 +71,9 @@ final class RequestedCopies implements AutoCloseable {
         return copy;
     }
 
-    private void await(ReadThroughBucket bucket, Copy copy, long deadlineNanos) {
+    private void await(ReadThroughBucket bucket, CompletableFuture<Boolean> copy, long deadlineNanos) {
         try {
-            if (!copy.settled.get(deadlineNanos - clock.nanos(), TimeUnit.NANOSECONDS)) {
+            if (!copy.get(deadlineNanos - clock.nanos(), TimeUnit.NANOSECONDS)) {
                 throw busy(bucket);
             }
         } catch (TimeoutException e) {

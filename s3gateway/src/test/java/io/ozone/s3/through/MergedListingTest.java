@@ -19,6 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MergedListingTest {
     /** A key with one of its ids, or a common prefix with none. */
@@ -31,6 +33,7 @@ class MergedListingTest {
         private final Map<String, List<String>> local = new TreeMap<>();
         private final Set<String> settled = new HashSet<>();
         private final List<String> names = new ArrayList<>();
+        private int callsOfSource;
 
         Buckets(Random random) {
             this.random = random;
@@ -61,20 +64,43 @@ class MergedListingTest {
 
         private void settleOne() {
             String name = names.get(random.nextInt(names.size()));
-            if (random.nextInt(3) == 0 && settled.add(name)) {
+            if (random.nextInt(3) == 0) {
+                settle(name);
+            }
+        }
+
+        private void settle(String name) {
+            if (settled.add(name)) {
                 local.put(name, source.get(name));
             }
         }
 
         @Override
         public Page ofSource(boolean ofVersions, String prefix, String delimiter, String afterKey) {
+            callsOfSource++;
             return page(entries(source, prefix, delimiter), afterKey, "", 1 + random.nextInt(6));
         }
 
         @Override
-        public Page local(boolean ofVersions, String prefix, String delimiter, String key, String id, int limit) {
+        public Page local(boolean ofVersions, String prefix, String delimiter, String key, int limit) {
             settleOne();
-            return page(entries(local, prefix, delimiter), key, id, 1 + random.nextInt(6));
+            return page(entries(local, prefix, delimiter), key, "", 1 + random.nextInt(6));
+        }
+
+        /** As in OM, a marker is no id, and tells its place without its version. Ids grow with their versions' age. */
+        @Override
+        public VersionPage settleAndList(String key, String marker, int limit) {
+            settle(key);
+            List<Entry> rest = entries(local, key, "").stream()
+                    .filter(one -> !one.name.equals(key) || ("after " + one.id).compareTo(marker) > 0)
+                    .toList();
+            List<KeyVersion> versions =
+                    rest.stream().limit(limit).map(Buckets::version).toList();
+            if (rest.size() <= limit) {
+                return new VersionPage(versions, List.of(), false, "", "");
+            }
+            Entry last = rest.get(limit - 1);
+            return new VersionPage(versions, List.of(), true, last.name, "after " + last.id);
         }
 
         private static Page page(List<Entry> all, String key, String id, int size) {
@@ -147,11 +173,49 @@ class MergedListingTest {
                                 page.commonPrefixes().stream().map(name -> new Entry(name, "")))
                         .sorted((one, other) -> one.name.compareTo(other.name))
                         .toList();
-                assertThat(ofPage.size()).as("seed %d", seed).isBetween(page.truncated() ? limit : 0, limit);
+                assertThat(ofPage.size()).as("seed %d", seed).isLessThanOrEqualTo(limit);
                 listed.addAll(ofPage);
             }
 
             assertThat(listed).as("seed %d", seed).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void aPageContinuesBehindAVersionThatWasDeletedMeanwhile() {
+        Buckets buckets = new Buckets(new Random(1));
+        buckets.source.put("key", List.of("1", "2", "3", "4", "5"));
+        MergedListing listing = new MergedListing(buckets, true, "key", "");
+
+        VersionPage first = listing.page("", "", 3);
+        buckets.settle("key");
+        buckets.local.put("key", List.of("1", "2", "4", "5"));
+
+        assertThat(listing.page(first.nextKey(), first.nextVersionId(), 3).versions())
+                .map(one -> one.key().versionId())
+                .containsExactly("4", "5");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key/, '', key/last", "key/, /, key/last", "key, /, key/"})
+    void manyDeletedKeysMakeShortPagesAndHideNothing(String prefix, String delimiter, String expected) {
+        Buckets buckets = new Buckets(new Random(1));
+        for (int i = 1000; i < 1500; i++) {
+            buckets.source.put("key/" + i, List.of("1"));
+            buckets.settled.add("key/" + i);
+        }
+        buckets.source.put("key/last", List.of("1"));
+        MergedListing listing = new MergedListing(buckets, true, prefix, delimiter);
+
+        List<String> listed = new ArrayList<>();
+        for (VersionPage page = new VersionPage(List.of(), List.of(), true, "", ""); page.truncated(); ) {
+            buckets.callsOfSource = 0;
+            page = listing.page(page.nextKey(), page.nextVersionId(), 10);
+            assertThat(buckets.callsOfSource).isLessThan(40);
+            page.versions().forEach(one -> listed.add(one.key().name()));
+            listed.addAll(page.commonPrefixes());
+        }
+
+        assertThat(listed).containsExactly(expected);
     }
 }

@@ -30,6 +30,9 @@ public final class KeyClaims {
         String row = ReadThrough.row(bucket, command.getKey());
         if (command.getStep() == ClaimKeyCommand.Step.TAKE) {
             ReadThrough.requireTrustedSource(tx, bucket);
+            if (!command.getKey().equals(ReadThrough.SETTINGS)) {
+                ReadThrough.requireSettled(tx, bucket, ReadThrough.SETTINGS);
+            }
             Optional<SettledKey> held = tx.get(OmTables.SETTLED_KEYS, row);
             if (held.isPresent() && (held.get().getClaim() == 0 || held.get().getUpdateId() != command.getReplaces())) {
                 throw notClaimed(command.getKey());

@@ -108,6 +108,8 @@ public final class MirrorCommands {
         if (command.getAcceptsSource()) {
             mirror.getStateBuilder()
                     .clearSourceCreatedMillis()
+                    .clearSourceHasVersions()
+                    .clearSourceHasLocks()
                     .clearRunning()
                     .clearCopied()
                     .clearBase()

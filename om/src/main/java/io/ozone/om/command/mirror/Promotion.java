@@ -46,7 +46,7 @@ final class Promotion {
                     "Reading through is not implemented for a source that lists keys in another order than S3. Promote "
                             + row(mirror) + " without --read-through");
         }
-        // From here on, the settings belong to the clients too.
+        // Only then is the order of the source's listings known. The settings are copied again after the switch.
         if (!mirror.getState().getHasSettings()) {
             throw new Refusal(
                     ErrorCode.INVALID_STATE,

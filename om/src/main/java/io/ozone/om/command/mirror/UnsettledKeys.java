@@ -6,6 +6,7 @@ import io.ozone.om.state.ReadThrough;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
 import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.CommitKeyCommand;
 import io.ozone.wire.om.Condition;
 import io.ozone.wire.om.CreateKeyCommand;
@@ -14,7 +15,9 @@ import io.ozone.wire.om.DeleteKeysCommand;
 import io.ozone.wire.om.DeletedKey;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.Versioning;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -22,6 +25,13 @@ import java.util.function.Consumer;
  * key's state settles the key itself; any other is refused until a gateway has copied the key.
  */
 public final class UnsettledKeys {
+    /** No copy changes these, and a permission must be revocable while the source is away. */
+    private static final Set<BucketConfigurationKind> OWN_SETTINGS = Set.of(
+            BucketConfigurationKind.POLICY,
+            BucketConfigurationKind.ACL,
+            BucketConfigurationKind.NOTIFICATION,
+            BucketConfigurationKind.LOGGING);
+
     private final Tx tx;
     private final OmCommand whole;
     private final Bucket bucket;
@@ -37,6 +47,12 @@ public final class UnsettledKeys {
      * @return the reply, if nothing is left for the command to do
      */
     public static Optional<OmReply> before(Tx tx, OmCommand whole) {
+        if (!whole.hasMirror()) {
+            // The copy of the settings would undo this change.
+            bucketOfCopiedSetting(whole)
+                    .flatMap(row -> ReadThrough.find(tx, row))
+                    .ifPresent(bucket -> ReadThrough.requireSettled(tx, bucket, ReadThrough.SETTINGS));
+        }
         String bucketRow = bucketOf(whole);
         if (bucketRow.isEmpty()) {
             return Optional.empty();
@@ -51,6 +67,25 @@ public final class UnsettledKeys {
             return Optional.empty();
         }
         return ReadThrough.find(tx, bucketRow).flatMap(bucket -> new UnsettledKeys(tx, whole, bucket).check());
+    }
+
+    private static Optional<String> bucketOfCopiedSetting(OmCommand whole) {
+        return switch (whole.getCommandCase()) {
+            case SET_BUCKET_PROPERTY ->
+                Optional.of(whole.getSetBucketProperty())
+                        .filter(set -> set.getVersioning() != Versioning.UNVERSIONED)
+                        .map(set -> Rows.bucket(set.getVolume(), set.getBucket()));
+            case PUT_BUCKET_CONFIGURATION ->
+                Optional.of(whole.getPutBucketConfiguration())
+                        .filter(put ->
+                                !OWN_SETTINGS.contains(put.getConfiguration().getKind()))
+                        .map(put -> Rows.bucket(put.getVolume(), put.getBucket()));
+            case DELETE_BUCKET_CONFIGURATION ->
+                Optional.of(whole.getDeleteBucketConfiguration())
+                        .filter(delete -> !OWN_SETTINGS.contains(delete.getKind()))
+                        .map(delete -> Rows.bucket(delete.getVolume(), delete.getBucket()));
+            default -> Optional.empty();
+        };
     }
 
     /** Empty = the command does not concern keys of flat buckets. */
@@ -102,9 +137,14 @@ public final class UnsettledKeys {
     }
 
     private Optional<OmReply> check() {
+        // It depends on no key, and OM itself aborts old uploads.
+        if (whole.hasAbortMultipartUpload() && !whole.hasMirror()) {
+            return Optional.empty();
+        }
         if (!whole.getCaller().getGateway() || whole.hasMirror() || whole.hasCreateSnapshot()) {
             throw ReadThrough.unavailable(bucket);
         }
+        require(ReadThrough.SETTINGS);
         switch (whole.getCommandCase()) {
             case CREATE_KEY -> create(whole.getCreateKey());
             case COMMIT_KEY -> commit(whole.getCommitKey().getKey(), whole.getCommitKey());

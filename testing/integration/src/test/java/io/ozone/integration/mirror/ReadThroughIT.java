@@ -20,6 +20,7 @@ import io.ozone.wire.om.MirrorPass;
 import io.ozone.wire.om.MirrorRequest;
 import io.ozone.wire.om.SettledKey;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -198,6 +199,9 @@ final class ReadThroughIT {
         put("both-old", "half/a", "half/b", "late", "removed/b", "taken");
         switchPaused("both");
 
+        assertThat(get(first, "both", "late")).isEqualTo("late");
+        assertRefused(404, "NoSuchKey", () -> get(first, "both", "invented"));
+        assertThat(settledRows("both")).as("only that of the settings").isOne();
         put("both", "new/a");
         second.deleteObject(request -> request.bucket("both").key("half/a"));
         second.deleteObjects(request -> request.bucket("both")
@@ -222,7 +226,7 @@ final class ReadThroughIT {
         awaitEnd("both");
         assertThat(namesIn("both")).isEqualTo(expected);
         assertThat(client.bucket("s3v", "both").upload("open", upload)).isNotNull();
-        await().atMost(LONGEST_WAIT).until(() -> !hasSettledRows("both"));
+        await().atMost(LONGEST_WAIT).until(() -> settledRows("both") == 0);
     }
 
     @Test
@@ -261,16 +265,48 @@ final class ReadThroughIT {
                         "versioned 9");
     }
 
+    @Test
+    void theSwitchCopiesTheSettingsAndADownloadOutlastsTheMirror() throws IOException {
+        createSource("late-old", false);
+        followAndPause("old", "late-old", "late");
+        first.putBucketVersioning(
+                request -> request.bucket("late-old").versioningConfiguration(to -> to.status("Enabled")));
+        put("late-old", "key", "key");
+        // More than the sockets' buffers take.
+        byte[] content = Content.of(2, 4 * PART_BYTES);
+        first.putObject(
+                request -> request.bucket("late-old").key("large").serverSideEncryption("AES256"),
+                RequestBody.fromBytes(content));
+        switchPaused("late");
+
+        put("late", "key");
+        assertThat(second.listObjectVersionsPaginator(
+                                request -> request.bucket("late").maxKeys(2))
+                        .versions())
+                .map(version -> version.key())
+                .containsExactly("key", "key", "key", "large");
+        try (InputStream download =
+                second.getObject(request -> request.bucket("late").key("large"))) {
+            mirror("resume late");
+            awaitEnd("late");
+            assertThat(Arrays.mismatch(download.readAllBytes(), content)).isNegative();
+        }
+    }
+
     private boolean isCopying(String bucket) {
         Mirror mirror = client.mirrors("s3v").find(bucket).orElseThrow();
         return mirror.getState().getRunning().getRequest()
                 == mirror.getRequest().getNumber();
     }
 
-    private boolean hasSettledRows(String bucket) {
+    private int settledRows(String bucket) {
         try (Cursor<String, SettledKey> rows =
                 cluster.om().node().store().reader().scan(OmTables.SETTLED_KEYS, "/s3v/" + bucket + "/", null)) {
-            return rows.next();
+            int count = 0;
+            while (rows.next()) {
+                count++;
+            }
+            return count;
         }
     }
 
@@ -301,7 +337,7 @@ final class ReadThroughIT {
         switchPaused("long");
         mirror("resume long");
         assertThat(mirror("promote long --read-through")).contains("takes writes");
-        await().atMost(LONGEST_WAIT).until(() -> isCopying("long") && hasSettledRows("long"));
+        await().atMost(LONGEST_WAIT).until(() -> isCopying("long") && settledRows("long") > 1);
 
         Supplier<Object> write =
                 () -> second.putObject(request -> request.bucket("long").key("large"), RequestBody.fromString("new"));
