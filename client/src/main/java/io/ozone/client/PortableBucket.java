@@ -57,6 +57,13 @@ public final class PortableBucket {
         calls().submit(command);
     }
 
+    /** Makes the mirror's readers wait until a round has ended. */
+    public void closeToReaders() {
+        OmCommand.Builder command = OmCommand.newBuilder();
+        command.getCopySettingsBuilder().setVolume(volume).setBucket(bucket);
+        calls().submit(command);
+    }
+
     public void copyRow(PortableRow row) {
         OmCommand.Builder command = OmCommand.newBuilder();
         command.getCopyRowBuilder().setVolume(volume).setBucket(bucket).setPortable(row);

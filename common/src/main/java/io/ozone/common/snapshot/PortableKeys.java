@@ -14,8 +14,9 @@ public final class PortableKeys {
     private static final List<FieldDescriptor> CONTENT =
             fields("version_id delete_marker length etag created_millis upload_id parts encryption");
 
-    private static final List<FieldDescriptor> ATTRIBUTES = fields("modified_millis written_millis renamed_millis"
-            + " owner stored_by_owner metadata tags lock implicit attributes extended_attributes acl_origin acls");
+    private static final List<FieldDescriptor> ATTRIBUTES = fields(
+            "modified_millis written_millis renamed_millis"
+                    + " noncurrent_millis owner stored_by_owner metadata tags lock implicit attributes extended_attributes acl_origin acls");
 
     private PortableKeys() {}
 

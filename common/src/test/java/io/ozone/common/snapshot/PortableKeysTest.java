@@ -16,8 +16,8 @@ class PortableKeysTest {
                                 .containsKey(field))
                         .map(FieldDescriptor::getName))
                 .containsExactlyInAnyOrder("""
-                        object_id update_id replication blocks upload_id part_number version null_place
-                        noncurrent_millis directory_id writer other_name children writer_order first_session
+                        object_id update_id replication blocks part_number version null_place
+                        directory_id writer other_name children writer_order first_session
                         rename_order lease growing reopened_id pinned cut_ends revoked""".split("\\s+"));
     }
 

@@ -121,6 +121,9 @@ final class MirrorAdmission {
 
     /** Leaves out notifications for targets that this cluster lacks. The copier then reports the difference. */
     static OmCommand copySettings(OmCommand command, NotificationTargets targets) {
+        if (!command.getCopySettings().hasSettings()) {
+            return command;
+        }
         OmCommand.Builder admitted = command.toBuilder();
         PortableSettings.Builder settings = admitted.getCopySettingsBuilder()
                 .setNotificationLimit(targets.limit())

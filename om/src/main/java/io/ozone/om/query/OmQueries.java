@@ -122,6 +122,9 @@ public final class OmQueries {
         }
         Optional<SnapshotQuery> inSnapshot = SnapshotQuery.of(followed).filter(named -> named.appliesTo(rows));
         if (inSnapshot.isPresent()) {
+            if (bucket != null && bucket.getMirrored()) {
+                SiteQueries.requireAdministratorForSnapshot(rows.stored(), bucket, followed, authorization);
+            }
             return inSnapshot.get().answer(rows.stored(), authorization, this::answerFromStored);
         }
         authorization.accept(rows.stored(), followed);

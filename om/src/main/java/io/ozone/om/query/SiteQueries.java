@@ -8,6 +8,7 @@ import io.ozone.om.site.RowListing;
 import io.ozone.om.snapshot.SnapshotReader;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.Namespace;
+import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.RememberedRows;
 import io.ozone.om.state.Rows;
@@ -15,11 +16,14 @@ import io.ozone.om.tree.TreeReader;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketSettings;
 import io.ozone.wire.om.GetSettingsQuery;
+import io.ozone.wire.om.ListMirrorsQuery;
 import io.ozone.wire.om.ListRowsQuery;
 import io.ozone.wire.om.LookupKeyQuery;
+import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmQuery;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /** What gateways read to follow another site, and to serve one. */
@@ -57,9 +61,29 @@ final class SiteQueries {
         if (!isCopier && OF_KEYS.contains(query.getQueryCase())) {
             throw new Refusal(
                     ErrorCode.BUSY,
-                    "The rights of bucket " + bucket.getName() + " have changed at its source. It can be read again"
-                            + " when the keys of that moment have arrived");
+                    "Bucket " + bucket.getName() + " or its rights have changed at its source. It can be read again"
+                            + " when the mirror has caught up, or is promoted");
         }
+    }
+
+    /** Its owner decides about the rights at the source, and can't see these snapshots there. */
+    static void requireAdministratorForSnapshot(
+            Reader stored, Bucket bucket, OmQuery query, BiConsumer<Reader, OmQuery> authorization) {
+        if (stored.get(OmTables.MIRRORS, Rows.bucket(bucket.getVolume(), bucket.getName()))
+                .filter(Mirror::getSite)
+                .isEmpty()) {
+            return;
+        }
+        if (query.getCaller().getGateway()) {
+            throw new Refusal(
+                    ErrorCode.PERMISSION_DENIED,
+                    "Only administrators read the snapshots of a second site, with 'ozone sh'");
+        }
+        authorization.accept(
+                stored,
+                query.toBuilder()
+                        .setListMirrors(ListMirrorsQuery.getDefaultInstance())
+                        .build());
     }
 
     /** The rows from which a lookup in a hidden snapshot is answered. */

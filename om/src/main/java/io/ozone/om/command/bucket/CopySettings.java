@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Tx;
 import io.ozone.om.site.Portable;
+import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Notifications;
 import io.ozone.om.state.OmTables;
@@ -85,9 +86,10 @@ public final class CopySettings {
 
     /** A mirror is created flat, because only gateways can ask its source. */
     private static void requireNew(Tx tx, Bucket bucket) {
+        boolean hasSavedRows = Snapshots.hasChanges(tx, Rows.bucket(bucket.getVolume(), bucket.getName()), 0);
         try (Cursor<String, Key> keys =
                 tx.scan(OmTables.KEYS, Rows.keysOf(bucket.getVolume(), bucket.getName()), null)) {
-            if (Directories.areIn(bucket) || Versions.areIn(bucket) || bucket.hasSnapshots() || keys.next()) {
+            if (Directories.areIn(bucket) || Versions.areIn(bucket) || hasSavedRows || keys.next()) {
                 throw new Refusal(
                         ErrorCode.INVALID_BUCKET_STATE,
                         "Bucket " + bucket.getName() + " has another layout than its source. Create a new mirror");

@@ -70,7 +70,10 @@ public final class CopyRow {
             String place = Directories.areIn(bucket)
                     ? PathEntry.require(stored, bucket, name).row()
                     : row;
-            stored.put(OmTables.KEYS, place, changed);
+            stored.put(
+                    OmTables.KEYS,
+                    place,
+                    changed.toBuilder().clearNoncurrentMillis().build());
         }
     }
 

@@ -5,7 +5,6 @@ import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
-import io.ozone.om.command.bucket.CopySettings;
 import io.ozone.om.command.snapshot.Followers;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
@@ -157,8 +156,7 @@ public final class MirrorCommands {
                     .filter(id -> !id.equals(Followers.OWN))
                     .forEach(id -> Followers.release(tx, stamp, row, id, 0));
         }
-        CopySettings.apply(tx, stamp, whole);
-        OwnRounds.closeIfRightsDiffer(tx, mirror);
+        OwnRounds.beginNext(tx, stamp, mirror, whole);
         return store(tx, mirror.toBuilder().clearWaiting());
     }
 

@@ -207,7 +207,7 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write, boolean isOfGate
                     || source.getRow().getDeleteMarker() != key.getDeleteMarker()) {
                 throw new Refusal(ErrorCode.INVALID_ARGUMENT, "The copy has another length than its source");
             }
-            PortableKeys.withAll(copy, source.getRow()).clearVersionId();
+            PortableKeys.withAll(copy, source.getRow()).clearVersionId().clearNoncurrentMillis();
         }
         if (key.getVersion() != 0) {
             String keyRow = isCurrent ? row : Rows.keyOfVersion(row);

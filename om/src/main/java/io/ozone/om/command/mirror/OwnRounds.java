@@ -50,13 +50,19 @@ final class OwnRounds {
         setBetweenRounds(tx, mirror, false);
     }
 
-    /** After the settings of a new round were copied. */
-    static void closeIfRightsDiffer(Tx tx, MirrorOrBuilder mirror) {
-        Bucket bucket = bucket(tx, mirror);
-        if (bucket.getUsedNamespace() > 0
-                && !PortableRights.areEqual(settingsOf(find(tx, mirror)), Portable.settings(tx, bucket))) {
+    /** Gives the mirror the settings of a new round, whose keys it does not have yet. */
+    static void beginNext(Tx tx, Stamp stamp, MirrorOrBuilder mirror, OmCommand command) {
+        if (!command.getCopySettings().hasSettings()) {
+            setBetweenRounds(tx, mirror, true);
+            return;
+        }
+        Bucket before = bucket(tx, mirror);
+        if (before.getUsedNamespace() > 0
+                && !PortableRights.areEqual(
+                        Portable.settings(tx, before), command.getCopySettings().getSettings())) {
             setBetweenRounds(tx, mirror, true);
         }
+        CopySettings.apply(tx, stamp, command);
     }
 
     /**

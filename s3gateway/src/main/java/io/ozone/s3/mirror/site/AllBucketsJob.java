@@ -220,7 +220,7 @@ public final class AllBucketsJob {
     private void attempt(String name, Runnable step) {
         try {
             step.run();
-        } catch (OzoneException e) {
+        } catch (OzoneException | SiteSource.BucketGone e) {
             pass.addFinding(MirrorFinding.newBuilder()
                     .setKey(name)
                     .setReason(Failures.describe(e))

@@ -45,8 +45,10 @@ record IdentitySync(
     /** After a switch, the identities that the other site has got from this one follow that site. */
     void adoptReturning() {
         IdentityUnits local = readLocal();
-        for (String unit : readSource().marked()) {
-            if (local.markOf(unit).isEmpty()) {
+        IdentityUnits returning = readSource();
+        Set<String> standIns = returning.lockedOut();
+        for (String unit : returning.marked()) {
+            if (local.markOf(unit).isEmpty() && !standIns.contains(unit)) {
                 change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, ""));
             }
         }
@@ -56,11 +58,14 @@ record IdentitySync(
     void run(boolean comparesSecrets) {
         IdentityUnits local = readLocal();
         IdentityUnits wanted = readSource();
+        Set<String> standIns = wanted.lockedOut();
         Set<String> copied = choose(wanted, local);
         // Half of the changes could give rights that nobody has had, so the source's death must not interrupt them.
         Map<String, Map<String, S3Secret>> changed = new LinkedHashMap<>();
         for (String unit : copied) {
-            if (comparesSecrets || !isCurrent(unit, wanted, local)) {
+            if (standIns.contains(unit) && !local.rowsOf(unit).isEmpty()) {
+                addFinding(unit, "The source has only a stand-in for it, so it stays as it is here");
+            } else if (comparesSecrets || !isCurrent(unit, wanted, local)) {
                 changed.put(unit, readNewSecrets(wanted.rowsOf(unit), local.rowsOf(unit)));
             }
         }
@@ -222,10 +227,12 @@ record IdentitySync(
         }
     }
 
+    /** The mark stays, so that a source which returns to a backup and then follows this cluster deletes it again. */
     private void remove(String unit, IdentityUnits local) {
-        change(ChangeIdentitiesCommand.newBuilder()
-                .addAllRemovedIdentities(local.rowsOf(unit).keySet())
-                .addRemovedIdentities(FollowedNames.mark(unit)));
+        if (!local.rowsOf(unit).isEmpty()) {
+            change(ChangeIdentitiesCommand.newBuilder()
+                    .addAllRemovedIdentities(local.rowsOf(unit).keySet()));
+        }
     }
 
     /** @param digest empty = the unit is not complete yet */

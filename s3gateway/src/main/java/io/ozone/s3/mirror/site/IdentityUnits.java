@@ -14,8 +14,10 @@ import io.ozone.wire.om.ReadIdentitiesQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  * @param records all other rows, such as the marks
  */
 record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, IdentityRow> records) {
+    private static final String STAND_IN = "not-copied";
     private static final String DENY_ALL = """
             {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "*", "Resource": "*"}]}""";
 
@@ -98,10 +101,22 @@ record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, Id
                     .setUser(IamUser.getDefaultInstance())
                     .clearAttachedPolicies()
                     .clearInlinePolicies();
-            denied.addInlinePoliciesBuilder().setKey("not-copied").setValue(DENY_ALL);
+            denied.addInlinePoliciesBuilder().setKey(STAND_IN).setValue(DENY_ALL);
             units.put(unit, Map.of(unit, denied.build()));
         }
         return user.hasUser();
+    }
+
+    /** The users that {@link #lockOut} has stored here. The real ones exist only at the other site. */
+    Set<String> lockedOut() {
+        return units.keySet().stream()
+                .filter(unit ->
+                        rowsOf(unit)
+                                .getOrDefault(unit, IdentityRow.getDefaultInstance())
+                                .getInlinePoliciesList()
+                                .stream()
+                                .anyMatch(policy -> policy.getKey().equals(STAND_IN)))
+                .collect(Collectors.toSet());
     }
 
     /** The groups and stored policies from which the unit has rights. */

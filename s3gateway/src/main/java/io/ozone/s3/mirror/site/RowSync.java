@@ -83,9 +83,9 @@ record RowSync(SiteTarget target, RowCopy copies, boolean hasDirectories, Predic
             }
         }
         addMissing(wanted, copied, counts);
-        // The deletion of a key's newest version changes the ACL of the next one.
-        for (PortableRow one :
-                counts.getDeletedVersions() > 0 && !wanted.isEmpty() ? target.find(name.name()) : local) {
+        // Another newest version changes the ACL, or the age, of the one before it.
+        boolean hasChanged = counts.getDeletedVersions() > 0 || (counts.getCopiedVersions() > 0 && wanted.size() > 1);
+        for (PortableRow one : hasChanged && !wanted.isEmpty() ? target.find(name.name()) : local) {
             PortableRow original = byContent.get(content(one));
             if (original != null
                     && !PortableKeys.attributes(original.getRow()).equals(PortableKeys.attributes(one.getRow()))) {

@@ -49,6 +49,7 @@ public final class SiteJob {
 
     private static final Duration VERIFICATIONS = Duration.ofDays(7);
     private static final Duration TURN = Duration.ofSeconds(5);
+    private static final Duration RIGHTS_CHECKS = Duration.ofSeconds(15);
     private static final long TURN_BYTES = 1L << 30;
 
     /**
@@ -62,6 +63,7 @@ public final class SiteJob {
     private final SiteSource source;
     private final SiteTarget target;
     private final Executor workers;
+    private long rightsComparedNanos;
 
     public SiteJob(Means means, MirrorLease lease, Function<SiteRequest, SiteReply> calls, Executor workers) {
         Mirror mirror = lease.mirror();
@@ -70,11 +72,13 @@ public final class SiteJob {
         this.source = new SiteSource(calls, mirror.getSourceBucket());
         this.target = new SiteTarget(means.gateway(), mirror.getVolume(), mirror.getBucket(), lease.number());
         this.workers = workers;
+        this.rightsComparedNanos = means.clock().nanos();
     }
 
     public void run() throws InterruptedException {
         try {
             if (lease.state().hasRunning()) {
+                closeIfRightsDiffer();
                 finishRound();
             }
             if (lease.isAskedFor(Kind.LAST)) {
@@ -87,7 +91,29 @@ public final class SiteJob {
         } catch (SiteSource.RoundLost e) {
             lease.leavePass(state -> state.clearRunning().clearBase());
             throw e;
+        } catch (SiteSource.BucketGone e) {
+            // The source may give the name, and the rights to it, to other users. A waiting mirror has its own keys.
+            if (lease.state().getKnown() != 0) {
+                target.portable().closeToReaders();
+            }
+            throw e;
         }
+    }
+
+    /** A round can take days, and a revocation must not wait for its end. */
+    private void closeIfRightsDiffer() {
+        rightsComparedNanos = means.clock().nanos();
+        PortableSettings wanted = source.settings().getSettings();
+        if (!PortableRights.areEqual(wanted, target.portable().settings().getSettings())) {
+            target.portable().closeToReaders();
+        }
+    }
+
+    private boolean watchRights(long bytes) {
+        if (means.clock().nanos() - rightsComparedNanos > RIGHTS_CHECKS.toNanos()) {
+            closeIfRightsDiffer();
+        }
+        return false;
     }
 
     private void promote() throws InterruptedException {
@@ -188,7 +214,7 @@ public final class SiteJob {
         RowWalk names = new RowWalk(pass, sync, workers);
         RowPages changes = listSource(begun, snapshot, state.getBase());
         lease.change(MirrorState.Builder::clearObstacle);
-        names.walk(changes, state.getBase() == 0 ? listMirror(begun) : Optional.empty(), bytes -> false);
+        names.walk(changes, state.getBase() == 0 ? listMirror(begun) : Optional.empty(), this::watchRights);
         String end = pass.finish().getPosition();
         for (String name : state.getBase() == 0 ? List.<String>of() : state.getRetriesList()) {
             if (!hasFinding(pass.progress(), name)) {

@@ -60,8 +60,8 @@ public record SiteService(OzoneClient gateway, String s3Volume, DataKeys keys) {
     }
 
     /**
-     * @throws OzoneException when this cluster serves no site. One that follows another is behind it, and may still have
-     *     a key that was revoked there
+     * @throws OzoneException when this cluster serves no site. One that follows another is behind it, and may still
+     *     have a key that was revoked there
      */
     SiteState state() {
         Mirrors mirrors = gateway.mirrors(s3Volume);

@@ -34,6 +34,15 @@ record SiteSource(Function<SiteRequest, SiteReply> calls, String name) {
         }
     }
 
+    /** The bucket that the mirror has followed does not exist any more. */
+    static final class BucketGone extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        BucketGone(String message) {
+            super(message);
+        }
+    }
+
     BegunRound begin(BeginRound.Builder round) {
         return call(SiteRequest.newBuilder().setBegin(round)).getBegun();
     }
@@ -94,10 +103,16 @@ record SiteSource(Function<SiteRequest, SiteReply> calls, String name) {
         if (reply.getError().equals(ErrorCode.SNAPSHOT_NOT_FOUND.name())) {
             throw new RoundLost();
         }
+        String answer = "The source answers: " + reply.getMessage();
+        if (request.hasBegin() && reply.getError().equals(ErrorCode.INVALID_STATE.name())) {
+            throw new BucketGone(answer + ". " + SiteJob.ACCEPT_SOURCE);
+        }
+        if (reply.getError().equals(ErrorCode.BUCKET_NOT_FOUND.name())
+                || reply.getError().equals(ErrorCode.VOLUME_NOT_FOUND.name())) {
+            throw new BucketGone(answer);
+        }
         if (!reply.getError().isEmpty()) {
-            boolean isOther = request.hasBegin() && reply.getError().equals(ErrorCode.INVALID_STATE.name());
-            throw ErrorCode.IO_ERROR.failure(
-                    "The source answers: %s%s", reply.getMessage(), isOther ? ". " + SiteJob.ACCEPT_SOURCE : "");
+            throw ErrorCode.IO_ERROR.failure("%s", answer);
         }
         // An absent listing must not be taken for an empty one.
         if (!request.hasRelease()

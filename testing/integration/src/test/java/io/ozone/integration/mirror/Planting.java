@@ -13,11 +13,15 @@ import io.ozone.common.tls.Role;
 import io.ozone.common.tls.Trust;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.MirrorState;
 import io.ozone.wire.om.MirrorWrite;
 import io.ozone.wire.om.ReportMirrorCommand;
 import io.ozone.wire.om.ReportMirrorCommand.Step;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Changes a mirror as a faulty gateway would: with its lease, and unknown to its source. */
@@ -30,26 +34,40 @@ final class Planting {
     static void inMirror(
             EmbeddedCluster cluster, String bucket, BiConsumer<OzoneBucket, Function<Key, OzoneBucket>> change)
             throws Exception {
-        Pem own = Pem.parse(
-                Files.readString(ClientCredentials.file(cluster.directory().resolve("s3g"), Role.S3_GATEWAY)));
-        try (OzoneClient client = OzoneClient.connect(cluster.clientSettings(), new Credentials(own, Trust.of(own)))) {
-            OzoneClient gateway = client.asGateway();
-            Mirrors mirrors = gateway.mirrors("s3v");
-            Mirror[] taken = new Mirror[1];
-            await().ignoreExceptions().until(() -> {
-                taken[0] =
-                        mirrors.find(bucket).filter(one -> one.getLease() == 0).orElseThrow();
-                mirrors.report(bucket, report(Step.TAKE).setChanges(taken[0].getChanges()));
-                return true;
-            });
+        withLease(cluster, bucket, (gateway, state) -> {
             MirrorWrite write = MirrorWrite.newBuilder().setLease(LEASE).build();
             change.accept(gateway.mirroring(write).bucket("s3v", bucket), row -> {
                 MirrorWrite.Builder copy = write.toBuilder();
                 copy.getSourceBuilder().setVersionId(row.getVersionId()).setRow(row);
                 return gateway.mirroring(copy.build()).bucket("s3v", bucket);
             });
-            mirrors.report(bucket, report(Step.RELEASE).setState(taken[0].getState()));
+        });
+    }
+
+    static void inState(EmbeddedCluster cluster, String name, Consumer<MirrorState.Builder> change) throws Exception {
+        withLease(cluster, name, (gateway, state) -> change.accept(state));
+    }
+
+    private static void withLease(
+            EmbeddedCluster cluster, String name, BiConsumer<OzoneClient, MirrorState.Builder> change)
+            throws Exception {
+        Pem own = Pem.parse(
+                Files.readString(ClientCredentials.file(cluster.directory().resolve("s3g"), Role.S3_GATEWAY)));
+        try (OzoneClient client = OzoneClient.connect(cluster.clientSettings(), new Credentials(own, Trust.of(own)))) {
+            OzoneClient gateway = client.asGateway();
+            Mirrors mirrors = gateway.mirrors("s3v");
+            MirrorState.Builder state = await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .until(() -> take(mirrors, name), Objects::nonNull);
+            change.accept(gateway, state);
+            mirrors.report(name, report(Step.RELEASE).setState(state));
         }
+    }
+
+    private static MirrorState.Builder take(Mirrors mirrors, String name) {
+        Mirror resting = mirrors.find(name).filter(one -> one.getLease() == 0).orElseThrow();
+        mirrors.report(name, report(Step.TAKE).setChanges(resting.getChanges()));
+        return resting.getState().toBuilder();
     }
 
     private static ReportMirrorCommand.Builder report(Step step) {

@@ -8,8 +8,10 @@ import com.google.protobuf.ByteString;
 import io.ozone.client.BucketFiles;
 import io.ozone.client.FileEntry;
 import io.ozone.client.PutOptions;
+import io.ozone.common.identity.FollowedNames;
 import io.ozone.harness.Invocation;
 import io.ozone.integration.security.SecureS3;
+import io.ozone.kv.Table;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.s3.mirror.site.SiteWire;
@@ -275,14 +277,11 @@ final class SecondSiteIT {
     }
 
     private static long objectId(Site site, String key) {
-        return site.cluster
-                .om()
-                .node()
-                .store()
-                .reader()
-                .get(OmTables.KEYS, Rows.key("s3v", "plain", key))
-                .orElseThrow()
-                .getObjectId();
+        return row(site, OmTables.KEYS, Rows.key("s3v", "plain", key)).getObjectId();
+    }
+
+    private static <V> V row(Site site, Table<String, V> table, String name) {
+        return site.cluster.om().node().store().reader().get(table, name).orElseThrow();
     }
 
     @Test
@@ -373,7 +372,9 @@ final class SecondSiteIT {
                 .items()
                 .getLast()
                 .prefix();
-        assertThat(main.get("plain", kept + "half-1")).isEqualTo("arrives");
+        assertThat(main.client.bucket("s3v", "plain").head(kept + "half-1").length())
+                .isEqualTo("arrives".length());
+        assertThatThrownBy(() -> main.get("plain", kept + "half-1")).hasMessageContaining("403");
         standby.run("mirror create --all main --identities --reverse");
         main.run("mirror promote --all standby");
         assertThat(main.get("plain", "after")).isEqualTo("written after the failover");
@@ -393,7 +394,9 @@ final class SecondSiteIT {
         standby.run("mirror resume short-lived");
 
         eventually(() -> assertThat(standby.run("mirror status short-lived")).contains("was created anew"));
-        assertThat(standby.get("short-lived", "key")).isEqualTo("kept");
+        assertThat(row(standby, OmTables.BUCKETS, Rows.bucket("s3v", "short-lived")))
+                .satisfies(bucket -> assertThat(bucket.getUsedNamespace()).isOne())
+                .satisfies(bucket -> assertThat(bucket.getBetweenRounds()).isTrue());
         standby.run("mirror resume short-lived --accept-source");
         eventually(() -> assertThat(BucketContent.of(standby.s3, "short-lived")).isEmpty());
     }
@@ -415,5 +418,19 @@ final class SecondSiteIT {
                 .satisfies(bob -> assertThat(bob.getUser().getGroupsList()).isEmpty())
                 .satisfies(
                         bob -> assertThat(bob.getInlinePolicies(0).getValue()).contains("Deny"));
+    }
+
+    @Test
+    @Order(8)
+    void aSourceWithAnotherHistoryRollsNoIdentityBack() throws Exception {
+        Planting.inState(standby.cluster, "main:*", state -> state.setKnown(state.getKnown() + 2));
+        main.run("iam user delete bob --force");
+
+        awaitObstacle("restored from a backup");
+        standby.run("iam user info bob");
+        standby.run("mirror resume main:* --accept-source");
+        eventually(() ->
+                assertThat(standby.attempt("iam user info bob").exitCode()).isNotZero());
+        row(standby, OmTables.IDENTITIES, FollowedNames.mark("user/bob"));
     }
 }

@@ -236,6 +236,7 @@ final class Drill {
         pair.gateways.mayBeRefused = true;
         pair.churn(4);
         pair.gateways.mayBeRefused = false;
+        pair.mirror.readsAsGateway = true;
         assertThat(BucketView.of(pair.mirror).differencesFrom(before))
                 .as("the mirror of a new bucket")
                 .isEmpty();
@@ -247,12 +248,18 @@ final class Drill {
     private void plantDifferences() {
         journal.add("== planted differences");
         pair.isBusy = false;
+        // An open file is in each diff, so the round before the verification would repair it.
+        pair.stopWriters();
+        pair.catchUp();
         pair.isDamaged = true;
         Set<String> withOtherBytes = Damage.plant(pair.mirror, pair.history.latest(), pair.workload);
         Set<String> planted = BucketView.of(pair.mirror).namesThatDiffer(pair.history.latest());
         // A round that compares all keys would repair them first.
         pair.mirror.request(Kind.VERIFY_BYTES);
-        pair.gateways.runJob(pair.mirror, pair.source);
+        long request = pair.mirror.findMirror().orElseThrow().getRequest().getNumber();
+        while (pair.mirror.state().getAnswered().getRequest() != request) {
+            pair.gateways.runJob(pair.mirror, pair.source);
+        }
         assertThat(pair.mirror.state().getAnswered().getFindingsList().stream()
                         .map(MirrorFinding::getKey)
                         .distinct())
@@ -261,7 +268,7 @@ final class Drill {
         pair.churn(2);
         pair.catchUp();
         assertThat(BucketView.of(pair.mirror).namesThatDiffer(pair.history.latest()))
-                .as("what rounds have not repaired. Other bytes under an equal row are only reported")
+                .as("what rounds have not repaired. Other bytes of an older version are only reported")
                 .isSubsetOf(withOtherBytes);
     }
 }

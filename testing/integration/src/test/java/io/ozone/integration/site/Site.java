@@ -97,8 +97,11 @@ final class Site extends OzoneManagerGrpc.OzoneManagerImplBase implements AutoCl
                         .build());
     }
 
+    /** Users can't read a mirror whose source is gone. */
+    boolean readsAsGateway;
+
     OzoneBucket bucket() {
-        return user.bucket(VOLUME, BUCKET);
+        return (readsAsGateway ? gateway : user).bucket(VOLUME, BUCKET);
     }
 
     Mirrors mirrors() {
