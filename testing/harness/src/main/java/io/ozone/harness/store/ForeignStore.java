@@ -37,7 +37,11 @@ public abstract class ForeignStore implements AutoCloseable {
 
     private final List<Process> daemons = new ArrayList<>();
     private final Set<Integer> ports = new HashSet<>();
+
+    @SuppressWarnings("NullAway.Init")
     private Path directory;
+
+    @SuppressWarnings("NullAway.Init")
     private URI endpoint;
 
     /** Starts the daemons, whose S3 server listens at the port and accepts {@link #KEY}. */
