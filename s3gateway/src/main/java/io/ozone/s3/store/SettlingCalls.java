@@ -58,7 +58,8 @@ final class SettlingCalls {
         try {
             call.run();
         } catch (OzoneException e) {
-            Optional<Source> unused = sourceAfter(e, bucket);
+            // Finding the source settles the settings.
+            var _ = sourceAfter(e, bucket);
             call.run();
         }
     }
