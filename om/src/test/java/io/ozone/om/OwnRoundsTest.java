@@ -114,6 +114,8 @@ class OwnRoundsTest {
 
     private Key lookUp(String name) {
         OmQuery.Builder query = OmQuery.newBuilder();
+        query.getCallerBuilder().setGateway(true);
+        query.setSnapshotNumber(SnapshotPath.isReserved(name) ? -1 : 0);
         query.getLookupKeyBuilder().setVolume(V).setBucket(B).setKey(name);
         return queries.answer(replica.reader(), query.build()).getKey().getKey();
     }

@@ -132,7 +132,7 @@ public final class OmQueries {
         if (bucket != null && bucket.getReadThrough() != 0) {
             SettledKeyQueries.requireSettled(rows, bucket, followed);
         } else if (bucket != null && bucket.getBetweenRounds()) {
-            SiteQueries.refuseKeys(bucket, followed);
+            SiteQueries.refuseKeys(rows.stored(), bucket, followed, authorization);
         }
         OmAnswer answer = handlers.get(query.getQueryCase()).answer(rows, followed);
         if (!needsSnapshot(query)) {

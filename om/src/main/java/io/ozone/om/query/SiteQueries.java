@@ -46,19 +46,26 @@ final class SiteQueries {
 
     static OmAnswer settings(Reader reader, GetSettingsQuery query) {
         Bucket bucket = Namespace.bucket(reader, query.getVolume(), query.getBucket());
-        return OmAnswer.newBuilder()
-                .setSettings(BucketSettings.newBuilder()
-                        .setSettings(Portable.settings(reader, bucket))
-                        .setIdSuffix(bucket.getIdSuffix())
-                        .addAllFollowers(Followers.of(reader, Rows.bucket(query.getVolume(), query.getBucket()))
-                                .keySet()))
-                .build();
+        String row = Rows.bucket(query.getVolume(), query.getBucket());
+        BucketSettings.Builder settings = BucketSettings.newBuilder()
+                .setSettings(Portable.settings(reader, bucket))
+                .setIdSuffix(bucket.getIdSuffix());
+        long frozenSince = reader.get(OmTables.MIRRORS, row)
+                .filter(Mirror::getWaiting)
+                .map(Mirror::getCreated)
+                .orElse(Long.MAX_VALUE);
+        Followers.of(reader, row).forEach((id, follower) -> {
+            settings.addFollowers(id);
+            if (follower.getNewest() > frozenSince) {
+                settings.addCurrentFollowers(id);
+            }
+        });
+        return OmAnswer.newBuilder().setSettings(settings).build();
     }
 
     /** The source may have deleted secrets before it has opened the bucket, or closed it before it has stored them. */
-    static void refuseKeys(Bucket bucket, OmQuery query) {
-        boolean isCopier = query.getCaller().getGateway() && query.getCaller().getOwn();
-        if (!isCopier && OF_KEYS.contains(query.getQueryCase())) {
+    static void refuseKeys(Reader stored, Bucket bucket, OmQuery query, BiConsumer<Reader, OmQuery> authorization) {
+        if (OF_KEYS.contains(query.getQueryCase()) && !isAdministrator(stored, query, authorization)) {
             throw new Refusal(
                     ErrorCode.BUSY,
                     "Bucket " + bucket.getName() + " or its rights have changed at its source. It can be read again"
@@ -69,21 +76,31 @@ final class SiteQueries {
     /** Its owner decides about the rights at the source, and can't see these snapshots there. */
     static void requireAdministratorForSnapshot(
             Reader stored, Bucket bucket, OmQuery query, BiConsumer<Reader, OmQuery> authorization) {
-        if (stored.get(OmTables.MIRRORS, Rows.bucket(bucket.getVolume(), bucket.getName()))
+        boolean followsSite = stored.get(OmTables.MIRRORS, Rows.bucket(bucket.getVolume(), bucket.getName()))
                 .filter(Mirror::getSite)
-                .isEmpty()) {
-            return;
-        }
-        if (query.getCaller().getGateway()) {
+                .isPresent();
+        if (followsSite && !isAdministrator(stored, query, authorization)) {
             throw new Refusal(
                     ErrorCode.PERMISSION_DENIED,
                     "Only administrators read the snapshots of a second site, with 'ozone sh'");
         }
-        authorization.accept(
-                stored,
-                query.toBuilder()
-                        .setListMirrors(ListMirrorsQuery.getDefaultInstance())
-                        .build());
+    }
+
+    /** A gateway counts as one only in its own calls, which are the copier's. */
+    private static boolean isAdministrator(Reader stored, OmQuery query, BiConsumer<Reader, OmQuery> authorization) {
+        if (query.getCaller().getGateway()) {
+            return query.getCaller().getOwn();
+        }
+        try {
+            authorization.accept(
+                    stored,
+                    query.toBuilder()
+                            .setListMirrors(ListMirrorsQuery.getDefaultInstance())
+                            .build());
+            return true;
+        } catch (Refusal denied) {
+            return false;
+        }
     }
 
     /** The rows from which a lookup in a hidden snapshot is answered. */

@@ -136,6 +136,9 @@ public final class CallCheck {
     }
 
     private void check(Reader rows, CallRule rule, Message asked, Message call, boolean mayWalk) {
+        if (actor.options().hasAcls() && !(caller.getGateway() && caller.getOwn())) {
+            SiteSnapshots.refuse(rows, call);
+        }
         if (caller.getGateway()) {
             if (actor.options().hasAcls() && !caller.getOwn() && rule.who() == Who.HOLDERS) {
                 requireModesForS3(rows, rule, call);

@@ -36,6 +36,7 @@ public final class CreateMirror {
                 .setIdentities(command.getIdentities())
                 // No gateway can take a later mirror of this name by what it has read of an earlier one.
                 .setChanges(stamp.index())
+                .setCreated(stamp.index())
                 .setDue(true);
         String row = Rows.bucket(mirror.getVolume(), mirror.getBucket());
         if (tx.contains(OmTables.MIRRORS, row)) {

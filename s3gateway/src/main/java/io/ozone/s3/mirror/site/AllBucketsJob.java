@@ -128,7 +128,7 @@ public final class AllBucketsJob {
                             there,
                             suffix -> new SiteSource(calls, there)
                                     .settings()
-                                    .getFollowersList()
+                                    .getCurrentFollowersList()
                                     .contains(suffix));
                     copies.add(name);
                 });
@@ -142,7 +142,7 @@ public final class AllBucketsJob {
         }
     }
 
-    /** @param hasFollowed whether the promoted mirror with this suffix is a copy of this very source */
+    /** @param hasFollowed whether the promoted mirror with this suffix has all that the source has */
     private void adopt(String name, String source, Predicate<String> hasFollowed) {
         if (followed.contains(name)) {
             return;
@@ -153,8 +153,11 @@ public final class AllBucketsJob {
                     .getIdSuffix();
             if (suffix.isEmpty() || ofOtherRemotes.contains(name) || !hasFollowed.test(suffix)) {
                 throw ErrorCode.BUCKET_ALREADY_EXISTS.failure(
-                        "This cluster has its own bucket of this name. Delete it, or follow the source's with 'ozone"
-                                + " mirror create --name'");
+                        "This cluster has its own bucket of this name, or has promoted it. Run 'ozone mirror create %s/%s"
+                                + " %s",
+                        mirror.getRemote(),
+                        source,
+                        mirror.getSite() ? "--reverse' to replace its keys" : "--name OTHER' to keep both");
             }
             return;
         }

@@ -74,7 +74,7 @@ record IdentitySync(
                 .filter(unit -> !copied.contains(unit))
                 .toList();
         // A group or policy can deny, so it stays until its holders have changed.
-        gone.stream().filter(unit -> !isReferable(unit)).forEach(unit -> remove(unit, local));
+        gone.stream().filter(unit -> !isReferable(unit)).forEach(unit -> remove(unit, wanted, local));
         changed.forEach((unit, secrets) -> {
             try {
                 if (!secrets.isEmpty() || !isCurrent(unit, wanted, local)) {
@@ -87,7 +87,7 @@ record IdentitySync(
                 addFinding(unit, Failures.describe(e));
             }
         });
-        gone.stream().filter(IdentitySync::isReferable).forEach(unit -> remove(unit, local));
+        gone.stream().filter(IdentitySync::isReferable).forEach(unit -> remove(unit, wanted, local));
         wanted.records().forEach((name, row) -> {
             if (FollowedNames.travels(name) && !local.records().containsKey(name)) {
                 ChangeIdentitiesCommand.Builder change = ChangeIdentitiesCommand.newBuilder();
@@ -227,11 +227,18 @@ record IdentitySync(
         }
     }
 
-    /** The mark stays, so that a source which returns to a backup and then follows this cluster deletes it again. */
-    private void remove(String unit, IdentityUnits local) {
-        if (!local.rowsOf(unit).isEmpty()) {
-            change(ChangeIdentitiesCommand.newBuilder()
-                    .addAllRemovedIdentities(local.rowsOf(unit).keySet()));
+    /**
+     * A mark without rows says that the source has deleted the unit. If the source returns to a backup and then follows
+     * this cluster, it deletes the unit again. So a unit that only can't be copied loses its mark.
+     */
+    private void remove(String unit, IdentityUnits wanted, IdentityUnits local) {
+        ChangeIdentitiesCommand.Builder change = ChangeIdentitiesCommand.newBuilder()
+                .addAllRemovedIdentities(local.rowsOf(unit).keySet());
+        if (!wanted.rowsOf(unit).isEmpty()) {
+            change.addRemovedIdentities(FollowedNames.mark(unit));
+        }
+        if (change.getRemovedIdentitiesCount() > 0) {
+            change(change);
         }
     }
 

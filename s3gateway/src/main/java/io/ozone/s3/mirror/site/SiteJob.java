@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +50,6 @@ public final class SiteJob {
 
     private static final Duration VERIFICATIONS = Duration.ofDays(7);
     private static final Duration TURN = Duration.ofSeconds(5);
-    private static final Duration RIGHTS_CHECKS = Duration.ofSeconds(15);
     private static final long TURN_BYTES = 1L << 30;
 
     /**
@@ -63,7 +63,7 @@ public final class SiteJob {
     private final SiteSource source;
     private final SiteTarget target;
     private final Executor workers;
-    private long rightsComparedNanos;
+    private final RightsWatch rights;
 
     public SiteJob(Means means, MirrorLease lease, Function<SiteRequest, SiteReply> calls, Executor workers) {
         Mirror mirror = lease.mirror();
@@ -72,13 +72,13 @@ public final class SiteJob {
         this.source = new SiteSource(calls, mirror.getSourceBucket());
         this.target = new SiteTarget(means.gateway(), mirror.getVolume(), mirror.getBucket(), lease.number());
         this.workers = workers;
-        this.rightsComparedNanos = means.clock().nanos();
+        this.rights = new RightsWatch(source, target, means.clock());
     }
 
     public void run() throws InterruptedException {
         try {
             if (lease.state().hasRunning()) {
-                closeIfRightsDiffer();
+                rights.compare();
                 finishRound();
             }
             if (lease.isAskedFor(Kind.LAST)) {
@@ -100,19 +100,8 @@ public final class SiteJob {
         }
     }
 
-    /** A round can take days, and a revocation must not wait for its end. */
-    private void closeIfRightsDiffer() {
-        rightsComparedNanos = means.clock().nanos();
-        PortableSettings wanted = source.settings().getSettings();
-        if (!PortableRights.areEqual(wanted, target.portable().settings().getSettings())) {
-            target.portable().closeToReaders();
-        }
-    }
-
     private boolean watchRights(long bytes) {
-        if (means.clock().nanos() - rightsComparedNanos > RIGHTS_CHECKS.toNanos()) {
-            closeIfRightsDiffer();
-        }
+        rights.compareIfDue();
         return false;
     }
 
@@ -141,6 +130,9 @@ public final class SiteJob {
         MirrorPass.Builder pass = lease.newPass(before.hasLatest() || purpose == Kind.LAST ? Kind.COPY : Kind.SURVEY);
         BucketSettings own = target.portable().settings();
         PortableSettings earlier = source.settings().getSettings();
+        if (before.getKnown() != 0) {
+            rights.compare(earlier, own.getSettings());
+        }
         BegunRound round = source.begin(BeginRound.newBuilder()
                 .setFollower(own.getIdSuffix())
                 .setBase(before.getBase())
@@ -158,6 +150,7 @@ public final class SiteJob {
         List<String> lost = endsWait || !own.getSettings().equals(wanted.getSettings())
                 ? copySettings(wanted.getSettings())
                 : List.of();
+        rights.forget();
         lease.change(state -> state.clearObstacle()
                 .clearAcceptsStranger()
                 .clearLostSettings()
@@ -224,6 +217,7 @@ public final class SiteJob {
         MirrorPass done = pass.finish();
         // Any later report says that the round is complete, so a forced promotion must return to it by then.
         lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true));
+        rights.closeIfTheyDiffer();
         lease.leavePass(next -> {
             if (next.getBase() == 0) {
                 next.setLatest(done.toBuilder().clearFindings());
@@ -329,6 +323,7 @@ public final class SiteJob {
     }
 
     private RowCopy copies(long snapshot) {
-        return new RowCopy(source, snapshot, target, means.keys(), lease.pace(), means.pieceBytes());
+        IntConsumer pace = lease.pace().andThen(bytes -> rights.compareIfDue());
+        return new RowCopy(source, snapshot, target, means.keys(), pace, means.pieceBytes());
     }
 }

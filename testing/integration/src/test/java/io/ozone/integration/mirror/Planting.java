@@ -51,9 +51,7 @@ final class Planting {
     private static void withLease(
             EmbeddedCluster cluster, String name, BiConsumer<OzoneClient, MirrorState.Builder> change)
             throws Exception {
-        Pem own = Pem.parse(
-                Files.readString(ClientCredentials.file(cluster.directory().resolve("s3g"), Role.S3_GATEWAY)));
-        try (OzoneClient client = OzoneClient.connect(cluster.clientSettings(), new Credentials(own, Trust.of(own)))) {
+        try (OzoneClient client = gatewayOf(cluster)) {
             OzoneClient gateway = client.asGateway();
             Mirrors mirrors = gateway.mirrors("s3v");
             MirrorState.Builder state = await().atMost(Duration.ofMinutes(2))
@@ -62,6 +60,13 @@ final class Planting {
             change.accept(gateway, state);
             mirrors.report(name, report(Step.RELEASE).setState(state));
         }
+    }
+
+    /** A client with the gateway's certificate. */
+    static OzoneClient gatewayOf(EmbeddedCluster cluster) throws Exception {
+        Pem own = Pem.parse(
+                Files.readString(ClientCredentials.file(cluster.directory().resolve("s3g"), Role.S3_GATEWAY)));
+        return OzoneClient.connect(cluster.clientSettings(), new Credentials(own, Trust.of(own)));
     }
 
     private static MirrorState.Builder take(Mirrors mirrors, String name) {

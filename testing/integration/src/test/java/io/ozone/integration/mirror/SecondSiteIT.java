@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.ozone.client.BucketFiles;
+import io.ozone.client.BucketSnapshots;
 import io.ozone.client.FileEntry;
+import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.common.identity.FollowedNames;
 import io.ozone.harness.Invocation;
@@ -240,6 +242,11 @@ final class SecondSiteIT {
         assertThatThrownBy(() -> standby.s3.deleteBucketPolicy(request -> request.bucket("plain")))
                 .hasMessageContaining("is a mirror");
         assertThatThrownBy(() -> standby.client.revokeS3Secret("alice")).hasMessageContaining("follows the site main");
+        try (OzoneClient gateway = Planting.gatewayOf(standby.cluster)) {
+            BucketSnapshots ofOwner =
+                    gateway.asGateway().as(Site.ADMIN).bucket("s3v", "plain").snapshots();
+            assertThatThrownBy(() -> ofOwner.delete("any")).hasMessageContaining("Only administrators");
+        }
         try (S3Client thief = SecureS3.client(standby.cluster, "site", READER_SECRET)) {
             assertThatThrownBy(() -> SiteWire.over(thief)
                             .apply(SiteRequest.newBuilder().setSecretOf("alice").build()))
@@ -405,8 +412,6 @@ final class SecondSiteIT {
     @Order(7)
     void whatTheSecondSiteHasItselfIsReportedAndGivesNoRights() {
         standby.run("mirror promote short-lived --force");
-        main.s3.deleteBucket(request -> request.bucket("short-lived"));
-        main.s3.createBucket(request -> request.bucket("short-lived"));
         standby.run("iam group create staff");
         main.run("iam group create staff");
         main.run("iam user create bob");

@@ -236,7 +236,6 @@ final class Drill {
         pair.gateways.mayBeRefused = true;
         pair.churn(4);
         pair.gateways.mayBeRefused = false;
-        pair.mirror.readsAsGateway = true;
         assertThat(BucketView.of(pair.mirror).differencesFrom(before))
                 .as("the mirror of a new bucket")
                 .isEmpty();

@@ -97,11 +97,8 @@ final class Site extends OzoneManagerGrpc.OzoneManagerImplBase implements AutoCl
                         .build());
     }
 
-    /** Users can't read a mirror whose source is gone. */
-    boolean readsAsGateway;
-
     OzoneBucket bucket() {
-        return (readsAsGateway ? gateway : user).bucket(VOLUME, BUCKET);
+        return user.bucket(VOLUME, BUCKET);
     }
 
     Mirrors mirrors() {
