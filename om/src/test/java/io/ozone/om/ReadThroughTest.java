@@ -191,7 +191,7 @@ class ReadThroughTest {
                 Commands.delete(V, B, KEY),
                 claim(Step.TAKE, 1, 0),
                 versioning,
-                Commands.unconfigure(V, B, "", BucketConfigurationKind.LIFECYCLE))) {
+                Commands.unconfigure(V, B, "", BucketConfigurationKind.CORS))) {
             assertThat(replica.refused(ofGateway(command))).as("%s", command).isEqualTo(ErrorCode.KEY_NOT_SETTLED);
         }
         replica.must(copy.build());

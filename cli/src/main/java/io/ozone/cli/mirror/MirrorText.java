@@ -70,6 +70,21 @@ final class MirrorText {
                 : Optional.empty();
     }
 
+    private static boolean awaitsSwitch(String name, Mirror mirror) {
+        return !mirror.getSite() && !Selection.isOfAllBuckets(name) && mirror.getSwitchedMillis() == 0;
+    }
+
+    /** Why the mirror of a bucket can't be switched to reading through; empty = it can. */
+    static Optional<String> againstSwitch(Mirror mirror) {
+        if (mirror.getState().getFileTree()) {
+            return Optional.of("its source lists keys in another order than S3");
+        }
+        if (!mirror.getState().getHasSettings()) {
+            return Optional.of("no gateway has begun its first pass");
+        }
+        return mirror.getPaused() ? Optional.of("it is paused") : Optional.empty();
+    }
+
     private static Optional<Duration> timeLeft(Mirror mirror) {
         if (mirror.getState().getBase() != 0 && !mirror.getState().hasVerifying()) {
             // A round does not know how many changes it has.
@@ -116,6 +131,12 @@ final class MirrorText {
         }
         lines.add("Complete:      "
                 + currentAsOf(mirror).map(time -> "as of " + time).orElse("no"));
+        if (awaitsSwitch(name, mirror)) {
+            lines.add("Read-through:  "
+                    + againstSwitch(mirror)
+                            .map(reason -> "not possible, because " + reason)
+                            .orElse("possible"));
+        }
         if (mirror.getBytesPerSecond() > 0) {
             lines.add("Bandwidth:     " + Units.formatSize(mirror.getBytesPerSecond()) + "/s");
         }
@@ -182,6 +203,9 @@ final class MirrorText {
         fields.put("source", source(mirror));
         fields.put("activity", activity(mirror));
         fields.put("readsThrough", mirror.getSwitchedMillis() != 0);
+        fields.put(
+                "canReadThrough",
+                awaitsSwitch(name, mirror) && againstSwitch(mirror).isEmpty());
         fields.put("obstacle", state.getObstacle().isEmpty() ? null : state.getObstacle());
         fields.put("completeAsOf", currentAsOf(mirror).orElse(null));
         fields.put("sourceVersions", state.hasLatest() ? state.getLatest().getVersions() : null);

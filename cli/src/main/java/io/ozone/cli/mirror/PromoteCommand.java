@@ -120,6 +120,7 @@ final class PromoteCommand extends RequestCommand {
                     "--read-through is not implemented for %s. It takes a BUCKET or --all, of a remote without --site",
                     first);
         }
+        requireSwitchable(mirrors, names);
         Optional<MirrorState> ofAll = Optional.empty();
         if (hasRowOfAll) {
             ask(mirrors, List.of(first), request);
@@ -131,11 +132,7 @@ final class PromoteCommand extends RequestCommand {
         }
         List<String> buckets = (hasRowOfAll ? selection.remaining(mirrors) : names)
                 .stream().filter(name -> !Selection.isOfAllBuckets(name)).toList();
-        requireNotPaused(mirrors, buckets);
-        // No bucket is switched before all can be.
-        for (String name : buckets) {
-            await(mirrors, name, mirror -> mirror.getState().getHasSettings());
-        }
+        requireSwitchable(mirrors, buckets);
         for (String name : buckets) {
             Optional<Mirror> found = mirrors.find(name);
             if (found.isPresent()) {
@@ -148,6 +145,21 @@ final class PromoteCommand extends RequestCommand {
         }
         if (ofAll.isPresent()) {
             mirrors.change(first, ChangeMirrorCommand.newBuilder().setForce(true));
+        }
+    }
+
+    /** No bucket is switched before all can be. The writes are stopped, and a first pass may be days away. */
+    private static void requireSwitchable(Mirrors mirrors, List<String> names) {
+        requireNotPaused(mirrors, names);
+        for (String name : names) {
+            Optional<String> reason = Selection.isOfAllBuckets(name)
+                    ? Optional.empty()
+                    : mirrors.find(name).flatMap(MirrorText::againstSwitch);
+            if (reason.isPresent()) {
+                throw ErrorCode.INVALID_STATE.failure(
+                        "%s can't read through, because %s. No bucket was switched; see 'ozone mirror status'",
+                        name, reason.get());
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.ReadThrough;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.SessionKind;
@@ -96,6 +97,10 @@ final class WriteBasis {
         if (current == null || current.getDeleteMarker()
                 ? base > 0
                 : base != current.getUpdateId() || current.hasGrowing()) {
+            if (bucket.getReadThrough() != 0) {
+                // The base may be the source's object. Only this refusal makes the gateway copy the key.
+                ReadThrough.requireSettled(rows.stored(), bucket, key);
+            }
             throw new Refusal(
                     ErrorCode.ATOMIC_WRITE_CONFLICT,
                     "Key " + key + " was written or deleted after this request had read it, so nothing was"

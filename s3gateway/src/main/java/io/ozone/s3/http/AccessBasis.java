@@ -1,6 +1,8 @@
 package io.ozone.s3.http;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.s3.error.S3Error;
+import io.ozone.s3.store.Sources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,6 +74,9 @@ public final class AccessBasis {
     public void requirePinned(String bucket, String key, String versionId, long generation) {
         long pinned = generation(bucket, key, versionId);
         if (pinned != 0 && pinned != generation) {
+            if (pinned == Sources.GENERATION) {
+                throw ErrorCode.KEY_NOT_SETTLED.failure("The object %s was just copied; repeat the request", key);
+            }
             throw S3Error.OPERATION_ABORTED.failure(
                     "The object %s was overwritten while access to it was checked; try again", key);
         }

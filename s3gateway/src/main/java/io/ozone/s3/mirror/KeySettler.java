@@ -34,6 +34,9 @@ final class KeySettler {
     private final String owner;
     private final PartThreads partThreads = new PartThreads();
 
+    /** The last date that was accepted. The keys that have proved it may be settled and rewritten later. */
+    private volatile long sourceCreatedMillis;
+
     /**
      * @param readThrough the bucket's number
      * @param settings read after that number, and so after the writes to the source have stopped
@@ -51,6 +54,7 @@ final class KeySettler {
         this.source = new SourceObjects(s3, mirror.getSourceBucket(), settings.hasVersions(), settings.hasLocks());
         this.settings = settings;
         this.pace = pace;
+        this.sourceCreatedMillis = mirror.getState().getSourceCreatedMillis();
         this.owner = means.store().bucket(mirror.getBucket()).owner();
     }
 
@@ -71,7 +75,14 @@ final class KeySettler {
     /** Returns when the source's bucket was created. */
     long requireSameSource() {
         SourceListing listing = new SourceListing(source.s3(), source.bucket(), source.hasVersions());
-        return SourceIdentity.requireSame(source.s3(), mirror, listing, unfiltered());
+        Mirror.Builder known = mirror.toBuilder();
+        known.getStateBuilder().setSourceCreatedMillis(sourceCreatedMillis);
+        long created = SourceIdentity.requireSame(
+                source.s3(), known.build(), listing, unfiltered(), means.store().mirrors());
+        if (created != 0) {
+            sourceCreatedMillis = created;
+        }
+        return created;
     }
 
     /** Copies the settings once, before clients can change them or any key. */

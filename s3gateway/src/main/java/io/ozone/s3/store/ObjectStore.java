@@ -70,6 +70,13 @@ public interface ObjectStore extends AutoCloseable {
     ObjectStore basedOn(long generation);
 
     /**
+     * Unless the list is empty, copies these keys and fails with SlowDown, so that their copies decide the request.
+     *
+     * @param keysAtSource whose objects had {@link Sources#GENERATION}
+     */
+    void requireLocal(String bucket, List<String> keysAtSource);
+
+    /**
      * The same store, whose calls fail with BUCKET_NOT_FOUND when a bucket's name stands for another bucket than the
      * one that was authorized. Cheap; do not close it.
      *

@@ -413,6 +413,13 @@ public final class OzoneObjectStore implements ObjectStore {
     }
 
     @Override
+    public void requireLocal(String bucket, List<String> keysAtSource) {
+        if (!keysAtSource.isEmpty()) {
+            shared.calls.requireLocal(Sources.GENERATION, bucket, keysAtSource.toArray(String[]::new));
+        }
+    }
+
+    @Override
     public Deletion delete(String bucket, String key, DeleteOptions options) {
         return shared.calls.change(bucket, key, () -> keysOf(bucket).delete(key, options));
     }
@@ -505,7 +512,7 @@ public final class OzoneObjectStore implements ObjectStore {
     @Override
     public KeyInfo completeUpload(
             String bucket, String key, String uploadId, List<UploadedPart> parts, CompleteOptions options) {
-        return keysOf(bucket).completeUpload(key, uploadId, parts, options);
+        return shared.calls.change(bucket, key, () -> keysOf(bucket).completeUpload(key, uploadId, parts, options));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.ozone.client.KeyInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.s3.store.Sources.Source;
+import io.ozone.wire.om.BucketConfiguration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,7 +45,14 @@ final class SettlingCalls {
         try {
             return call.get();
         } catch (OzoneException e) {
-            sourceAfter(e, bucket).ifPresent(source -> source.settle(keys.get()));
+            Sources known = sourcesAfter(e);
+            List<BucketConfiguration> decidedBy = known.rulesOfWrites(bucket);
+            known.of(bucket).ifPresent(source -> source.settle(keys.get()));
+            // The prepared call may lack the source's default encryption, or have an ACL that the source blocks.
+            if (!decidedBy.equals(known.rulesOfWrites(bucket))) {
+                throw ErrorCode.KEY_NOT_SETTLED.failure(
+                        "The settings of bucket %s were still being copied; repeat the request", bucket);
+            }
         }
         try {
             return call.get();
@@ -109,13 +117,17 @@ final class SettlingCalls {
         return ErrorCode.KEY_NOT_SETTLED.failure("The object was still being copied; repeat the request");
     }
 
-    /** Throws any other failure again. */
     private Optional<Source> sourceAfter(OzoneException failure, String bucket) {
+        return sourcesAfter(failure).of(bucket);
+    }
+
+    /** Throws any other failure again. */
+    private Sources sourcesAfter(OzoneException failure) {
         Sources known = sources;
         if (failure.code() != ErrorCode.KEY_NOT_SETTLED || known == null) {
             throw failure;
         }
-        return known.of(bucket);
+        return known;
     }
 
     void close() {

@@ -13,6 +13,8 @@ import io.ozone.s3.mirror.RemoteAddresses;
 import io.ozone.s3.mirror.SourceBucket;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.Sources;
+import io.ozone.wire.om.BucketConfiguration;
+import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.SettledKeys;
@@ -21,7 +23,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Finds the source of a bucket. It remembers connections and the sources' settings, and nothing about keys. */
@@ -34,7 +38,13 @@ public final class ReadThroughBuckets implements Sources {
 
     private record Connection(Remote remote, S3Client s3) {}
 
+    private static final Set<BucketConfigurationKind> RULES_OF_WRITES = Set.of(
+            BucketConfigurationKind.ENCRYPTION,
+            BucketConfigurationKind.PUBLIC_ACCESS_BLOCK,
+            BucketConfigurationKind.OWNERSHIP_CONTROLS);
+
     private final MirrorJob.Means means;
+    private final Consumer<String> forgetRules;
     private final Mirrors mirrors;
     private final RemoteAddresses addresses;
     private final RequestedCopies copies;
@@ -46,7 +56,9 @@ public final class ReadThroughBuckets implements Sources {
     /** By the remotes' names. Guarded by this. */
     private final Map<String, Connection> connections = new HashMap<>();
 
-    public ReadThroughBuckets(MirrorJob.Means means, RemoteAddresses addresses) {
+    /** @param forgetRules drops what the gateway has cached of a bucket's settings */
+    public ReadThroughBuckets(MirrorJob.Means means, RemoteAddresses addresses, Consumer<String> forgetRules) {
+        this.forgetRules = forgetRules;
         this.means = means;
         this.mirrors = means.store().mirrors();
         this.addresses = addresses;
@@ -61,20 +73,32 @@ public final class ReadThroughBuckets implements Sources {
             return Optional.empty();
         }
         try {
-            return sources.get(number, () -> open(bucket.getBucket(), number))
+            return sources.get(number, () -> open(name, bucket.getBucket(), number))
                     .map(source -> new ReadThroughBucket(bucket.getBucket(), number, source, mirrors, copies));
         } catch (ExecutionException | UncheckedExecutionException e) {
             throw Failures.unavailable(name, e);
         }
     }
 
-    private Optional<SourceBucket> open(String bucket, long number) throws InterruptedException {
+    /** @param name as the request has it, which may be a link's */
+    private Optional<SourceBucket> open(String name, String bucket, long number) throws InterruptedException {
         Optional<Mirror> mirror = mirrors.find(bucket);
         if (mirror.isEmpty()) {
             return Optional.empty();
         }
         S3Client s3 = connect(mirrors.remote(mirror.get().getRemote()));
-        return Optional.of(new SourceBucket(means, mirror.get(), number, s3));
+        SourceBucket source = new SourceBucket(means, mirror.get(), number, s3);
+        // The settings are copied by now, and a repeated request must be decided by them.
+        forgetRules.accept(name);
+        forgetRules.accept(bucket);
+        return Optional.of(source);
+    }
+
+    @Override
+    public List<BucketConfiguration> rulesOfWrites(String bucket) {
+        return means.store().access(bucket).getConfigurationsList().stream()
+                .filter(configuration -> RULES_OF_WRITES.contains(configuration.getKind()))
+                .toList();
     }
 
     @Override

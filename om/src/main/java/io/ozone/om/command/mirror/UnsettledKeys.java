@@ -1,8 +1,10 @@
 package io.ozone.om.command.mirror;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.ReadThrough;
+import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
 import io.ozone.wire.om.Bucket;
@@ -48,10 +50,9 @@ public final class UnsettledKeys {
      */
     public static Optional<OmReply> before(Tx tx, OmCommand whole) {
         if (!whole.hasMirror()) {
-            // The copy of the settings would undo this change.
             bucketOfCopiedSetting(whole)
                     .flatMap(row -> ReadThrough.find(tx, row))
-                    .ifPresent(bucket -> ReadThrough.requireSettled(tx, bucket, ReadThrough.SETTINGS));
+                    .ifPresent(bucket -> checkSetting(tx, whole, bucket));
         }
         String bucketRow = bucketOf(whole);
         if (bucketRow.isEmpty()) {
@@ -67,6 +68,19 @@ public final class UnsettledKeys {
             return Optional.empty();
         }
         return ReadThrough.find(tx, bucketRow).flatMap(bucket -> new UnsettledKeys(tx, whole, bucket).check());
+    }
+
+    private static void checkSetting(Tx tx, OmCommand whole, Bucket bucket) {
+        // The source's rules go on deleting keys that are not settled, so a change here would only seem to save them.
+        if (whole.getPutBucketConfiguration().getConfiguration().getKind() == BucketConfigurationKind.LIFECYCLE
+                || whole.getDeleteBucketConfiguration().getKind() == BucketConfigurationKind.LIFECYCLE) {
+            throw new Refusal(
+                    ErrorCode.INVALID_BUCKET_STATE,
+                    "Bucket " + bucket.getName() + " still reads through to its source, whose lifecycle rules apply."
+                            + " Change its own when 'ozone mirror status' no longer lists it");
+        }
+        // The copy of the settings would undo this change.
+        ReadThrough.requireSettled(tx, bucket, ReadThrough.SETTINGS);
     }
 
     private static Optional<String> bucketOfCopiedSetting(OmCommand whole) {

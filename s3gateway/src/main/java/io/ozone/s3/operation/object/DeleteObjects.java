@@ -22,6 +22,7 @@ import io.ozone.s3.operation.Operation;
 import io.ozone.s3.operation.Permissions;
 import io.ozone.s3.operation.lock.ObjectLocks;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.s3.store.Sources;
 import io.ozone.s3.xml.XmlReader;
 import io.ozone.s3.xml.XmlWriter;
 import io.ozone.wire.om.Condition;
@@ -91,6 +92,8 @@ public final class DeleteObjects implements Operation {
         boolean bypass = ObjectLocks.bypassesGovernance(exchange);
         keepForbidden(exchange, caller, order, bypass);
         exchange.throttle().admit();
+        // Before any deletion, because clients repeat a request, but not the keys that fail in its answer.
+        caller.store().requireLocal(bucket, decidedAtSource(order));
         Map<VersionName, Deletion> deleted = deleteAll(caller.store(), bucket, order, bypass);
         order.conditions().forEach((name, condition) -> {
             if (!isNone(condition)) {
@@ -103,6 +106,13 @@ public final class DeleteObjects implements Operation {
         });
         exchange.context().deletedObjects(forLogs(order, deleted));
         exchange.answer(200, answer(order, deleted));
+    }
+
+    private static List<String> decidedAtSource(Order order) {
+        return order.conditions().entrySet().stream()
+                .filter(entry -> entry.getValue().getUpdateId() == Sources.GENERATION)
+                .map(entry -> entry.getKey().key())
+                .toList();
     }
 
     private static List<DeletedObject> forLogs(Order order, Map<VersionName, Deletion> deleted) {

@@ -293,6 +293,92 @@ final class ReadThroughIT {
         }
     }
 
+    @Test
+    void whatTheSourcesObjectHasDecidedIsRepeatedWithItsCopy() {
+        createSource("decided-old", false);
+        followAndPause("old", "decided-old", "decided");
+        put("decided-old", "tagged", "a", "b");
+        String upload = first.createMultipartUpload(
+                        request -> request.bucket("decided-old").key("open"))
+                .uploadId();
+        second.putBucketPolicy(request -> request.bucket("decided").policy("""
+                {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": "*",
+                  "Action": ["s3:PutObjectTagging", "s3:DeleteObject"], "Resource": "arn:aws:s3:::decided/*",
+                  "Condition": {"StringEquals": {"s3:ExistingObjectTag/state": "secret"}}}]}"""));
+        switchPaused("decided");
+
+        patiently(() -> second.putObjectTagging(request -> request.bucket("decided")
+                .key("tagged")
+                .tagging(tags -> tags.tagSet(Tag.builder().key("a").value("b").build()))));
+        assertThat(patiently(() -> second.deleteObjects(request -> request.bucket("decided")
+                                .delete(all -> all.objects(
+                                        ObjectIdentifier.builder().key("a").build(),
+                                        ObjectIdentifier.builder().key("b").build()))))
+                        .errors())
+                .isEmpty();
+        assertThat(namesIn("decided")).containsExactly("tagged");
+        assertRefused(
+                404,
+                "NoSuchUpload",
+                () -> patiently(() -> second.completeMultipartUpload(request -> request.bucket("decided")
+                        .key("open")
+                        .uploadId(upload)
+                        .multipartUpload(all -> all.parts(CompletedPart.builder()
+                                .partNumber(1)
+                                .eTag("0".repeat(32))
+                                .build())))));
+        assertRefused(
+                409, "InvalidBucketState", () -> second.deleteBucketLifecycle(request -> request.bucket("decided")));
+    }
+
+    @Test
+    void theFirstWriteGetsTheSourcesDefaultEncryption() {
+        createSource("sealed-old", false);
+        followAndPause("old", "sealed-old", "sealed");
+        first.putBucketEncryption(request -> request.bucket("sealed-old")
+                .serverSideEncryptionConfiguration(all ->
+                        all.rules(rule -> rule.applyServerSideEncryptionByDefault(to -> to.sseAlgorithm("AES256")))));
+        switchPaused("sealed");
+
+        put("sealed", "key");
+        assertThat(second.headObject(request -> request.bucket("sealed").key("key"))
+                        .serverSideEncryptionAsString())
+                .isEqualTo("AES256");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyCopiesThatAreNotSettledSpeakAgainstASourceWithAnotherDate(boolean isRewritten) {
+        String bucket = "dated-" + isRewritten;
+        String source = bucket + "-old";
+        createSource(source, false);
+        put(source, "copied");
+        followAndPause("old", source, bucket);
+        switchPaused(bucket);
+        put(bucket, isRewritten ? "copied" : "added");
+        first.deleteObject(request -> request.bucket(source).key("copied"));
+        first.deleteBucket(request -> request.bucket(source));
+        createSource(source, false);
+        put(source, "late");
+
+        if (isRewritten) {
+            assertThat(get(second, bucket, "late")).isEqualTo("late");
+        } else {
+            assertRefused(503, "ServiceUnavailable", () -> get(second, bucket, "late"));
+        }
+    }
+
+    @Test
+    void aMirrorWithoutAFirstPassIsRefusedAtOnce() {
+        mirror("create old/absent --name early --owner admin");
+
+        assertThat(mirror("status early")).contains("Read-through:  not possible");
+        assertThat(Invocation.of(cluster.clientSettings(), "mirror promote early --read-through")
+                        .err())
+                .contains("No bucket was switched");
+        mirror("promote early --force");
+    }
+
     private boolean isCopying(String bucket) {
         Mirror mirror = client.mirrors("s3v").find(bucket).orElseThrow();
         return mirror.getState().getRunning().getRequest()
