@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The two calls of Vault's transit engine that wrap and unwrap data keys, as its documentation has them. It remembers
+ * The calls of Vault's transit engine that wrap and unwrap data keys, as its documentation has them. It remembers
  * what it wrapped, and with which context.
  */
 final class FakeVault implements AutoCloseable {
@@ -66,6 +66,10 @@ final class FakeVault implements AutoCloseable {
             String ciphertext = "vault:v1:" + (wrapped.size() + 1);
             wrapped.put(ciphertext, new Wrapped(key, String.valueOf(context), plaintext));
             answer(exchange, 200, Map.of("data", Map.of("plaintext", plaintext, "ciphertext", ciphertext)));
+        } else if (path.startsWith("encrypt/")) {
+            String ciphertext = "vault:v1:" + (wrapped.size() + 1);
+            wrapped.put(ciphertext, new Wrapped(key, String.valueOf(context), (String) ask.get("plaintext")));
+            answer(exchange, 200, Map.of("data", Map.of("ciphertext", ciphertext)));
         } else {
             Wrapped found = wrapped.get((String) ask.get("ciphertext"));
             boolean fits = found != null && found.key.equals(key) && found.context.equals(String.valueOf(context));

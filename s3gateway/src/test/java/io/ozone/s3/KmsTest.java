@@ -10,13 +10,20 @@ import static software.amazon.awssdk.services.s3.model.ServerSideEncryption.AWS_
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.s3.auth.Crypto;
+import io.ozone.s3.encryption.EncryptionOptions;
+import io.ozone.s3.encryption.ObjectEncryption;
+import io.ozone.wire.om.Encryption;
+import io.ozone.wire.om.EncryptionScheme;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -224,6 +231,31 @@ class KmsTest {
                     RequestBody.fromBytes(data));
             assertReads(gateway, "s3", data);
             assertThat(vault.calls).hasSize(2);
+        }
+    }
+
+    @Test
+    void vaultWrapsTheDataKeyOfAnotherSite(@TempDir Path tokens) throws IOException {
+        try (FakeVault vault = new FakeVault()) {
+            vault.keys.add("payroll");
+            EncryptionOptions.Vault address = new EncryptionOptions.Vault(
+                    URI.create(vault.address() + "/v1/transit"),
+                    Files.writeString(tokens.resolve("token"), vault.token),
+                    "",
+                    Duration.ofMinutes(1));
+            ObjectEncryption encryption = new ObjectEncryption(
+                    new EncryptionOptions(false, "default", false, true, Optional.of(address)), null, null);
+            Encryption atSource = Encryption.newBuilder()
+                    .setScheme(EncryptionScheme.SSE_KMS)
+                    .setProvider("cluster")
+                    .setKeyId("payroll")
+                    .setContext(CONTEXT)
+                    .build();
+            byte[] dataKey = random(32);
+
+            assertThat(encryption.exportKey(encryption.importKey(atSource, dataKey)))
+                    .isEqualTo(dataKey);
+            assertThat(vault.calls).containsExactly("POST encrypt/payroll", "POST decrypt/payroll");
         }
     }
 

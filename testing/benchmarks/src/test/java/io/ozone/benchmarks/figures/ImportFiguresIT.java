@@ -18,6 +18,7 @@ import io.ozone.harness.process.Shell;
 import io.ozone.harness.process.Spawner;
 import io.ozone.harness.store.ForeignStore;
 import io.ozone.harness.store.Minio;
+import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.ChangeMirrorCommand;
 import io.ozone.wire.om.CreateMirrorCommand;
 import io.ozone.wire.om.MirrorState;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -113,9 +115,12 @@ final class ImportFiguresIT {
         client.createVolume("s3v", VolumeOptions.DEFAULT);
         client.setS3Secret(KEY.accessKeyId(), KEY.secretAccessKey(), "");
         mirrors = client.mirrors("s3v");
+    }
+
+    private void register(URI source) {
         mirrors.setRemote(Remote.newBuilder()
-                .setName("minio")
-                .setEndpoint(minio.endpoint().toString())
+                .setName("source")
+                .setEndpoint(source.toString())
                 .setRegion("us-east-1")
                 .setAccessId(KEY.accessKeyId())
                 .setSecret(KEY.secretAccessKey())
@@ -132,6 +137,7 @@ final class ImportFiguresIT {
 
     @Test
     void rates() throws Exception {
+        register(minio.endpoint());
         fill("small", SMALL_OBJECTS, SMALL_BYTES);
         compare("4 KB (warm-up)", "small", SMALL_OBJECTS, SMALL_BYTES, 1);
         compare("4 KB", "small", SMALL_OBJECTS, SMALL_BYTES, ROUNDS);
@@ -142,21 +148,31 @@ final class ImportFiguresIT {
         compare("64 MB", "large", LARGE_OBJECTS, LARGE_BYTES, ROUNDS);
     }
 
-    /** Each sample collects the gateway's garbage, so this import is not timed. */
+    /**
+     * The source is a bucket of the same cluster, with empty objects, because filling MinIO would take most of the time.
+     * Each sample collects the gateway's garbage, so these imports are not timed.
+     */
     @Test
     @EnabledIfSystemProperty(named = "figures.keys", matches = "\\d+")
     void heap() {
-        int keys = Integer.getInteger("figures.keys");
-        fill("many", keys, SMALL_BYTES);
-        Figures.note("import: the gateway's live heap is %.1f MB before the import", liveHeapBytes() / 1e6);
-        long[] nextSample = {1};
-        mirror("many", nextBucket(), state -> {
-            long copied = state.getRunning().getCopiedVersions();
-            if (copied >= nextSample[0]) {
-                Figures.note("import: %.1f MB after %,d of %,d keys", liveHeapBytes() / 1e6, copied, keys);
-                nextSample[0] = copied + keys / 10;
-            }
-        });
+        register(gateway());
+        for (int keys : List.of(Integer.getInteger("figures.keys") / 10, Integer.getInteger("figures.keys"))) {
+            String source = "keys" + keys;
+            client.createBucket(
+                    "s3v",
+                    source,
+                    BucketOptions.DEFAULT.withOwner(KEY.accessKeyId()).withLayout(BucketLayout.OBJECT_STORE));
+            EmptyKeys.fill(client.bucket("s3v", source), keys);
+            LongSummaryStatistics heaps = new LongSummaryStatistics();
+            mirror(source, nextBucket(), state -> {
+                if (state.getRunning().getCopiedVersions() > heaps.getCount() * keys / 10) {
+                    heaps.accept(liveHeapBytes());
+                }
+            });
+            Figures.note(
+                    "import of %,d keys: the gateway's live heap is %.1f to %.1f MB in %d samples",
+                    keys, heaps.getMin() / 1e6, heaps.getMax() / 1e6, heaps.getCount());
+        }
     }
 
     private void compare(String name, String bucket, int objects, int bytes, int rounds) throws Exception {
@@ -212,7 +228,7 @@ final class ImportFiguresIT {
 
     private void mirror(String bucket, String copy, Consumer<MirrorState> observer) {
         CreateMirrorCommand.Builder command =
-                CreateMirrorCommand.newBuilder().setRemote("minio").setSourceBucket(bucket);
+                CreateMirrorCommand.newBuilder().setRemote("source").setSourceBucket(bucket);
         command.getCreateBuilder().setOwner(KEY.accessKeyId());
         mirrors.create(copy, command);
         MirrorState done = await().atMost(LONGEST_COPY)

@@ -28,11 +28,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -42,13 +42,13 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Tag("soak")
 @ResourceLock(ProcessCluster.MACHINE)
+@Timeout(value = 6, unit = TimeUnit.HOURS)
 final class SiteFiguresIT {
     private static final int KEYS = Integer.getInteger("figures.keys", 1_000_000);
     private static final Duration PHASE = Duration.ofSeconds(Integer.getInteger("figures.seconds", 60));
     private static final Duration GOAL = Duration.ofSeconds(30);
     private static final Duration LONGEST_WAIT = Duration.ofHours(1);
     private static final int CHANGES_PER_SECOND = 100;
-    private static final int LOADERS = 64;
     private static final String SECRET = "secret-of-the-second-site";
     private static final byte[] SMALL = Content.of(0, 4096);
 
@@ -70,7 +70,10 @@ final class SiteFiguresIT {
             RateLimiter pace = RateLimiter.create(CHANGES_PER_SECOND);
             try (Load changes = Load.of(8, number -> {
                 pace.acquire();
-                bucket.put(name(ThreadLocalRandom.current().nextInt(KEYS)), ByteBuffer.wrap(SMALL), PutOptions.DEFAULT);
+                bucket.put(
+                        EmptyKeys.name(ThreadLocalRandom.current().nextInt(KEYS)),
+                        ByteBuffer.wrap(SMALL),
+                        PutOptions.DEFAULT);
             })) {
                 measureLag(source);
                 measureWrites(bucket, link);
@@ -96,27 +99,12 @@ final class SiteFiguresIT {
                 .start();
     }
 
-    private static String name(int number) {
-        return "data/%04d/%d".formatted(number % 1000, number);
-    }
-
     private static OzoneBucket fill(OzoneClient client) {
         client.createVolume("s3v", VolumeOptions.DEFAULT);
         client.createBucket("s3v", "bucket", BucketOptions.DEFAULT.withLayout(BucketLayout.OBJECT_STORE));
         client.setS3Secret("site", SECRET, "");
         OzoneBucket bucket = client.bucket("s3v", "bucket");
-        AtomicInteger next = new AtomicInteger();
-        List<CompletableFuture<Void>> loaders = new ArrayList<>();
-        for (int loader = 0; loader < LOADERS; loader++) {
-            loaders.add(CompletableFuture.runAsync(
-                    () -> {
-                        for (int number; (number = next.getAndIncrement()) < KEYS; ) {
-                            bucket.put(name(number), ByteBuffer.allocate(0), PutOptions.DEFAULT);
-                        }
-                    },
-                    Thread.ofPlatform().daemon()::start));
-        }
-        loaders.forEach(CompletableFuture::join);
+        EmptyKeys.fill(bucket, KEYS);
         return bucket;
     }
 
