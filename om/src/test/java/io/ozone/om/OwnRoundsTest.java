@@ -144,6 +144,15 @@ class OwnRoundsTest {
     }
 
     @Test
+    void aRoundWhoseRightsAreOutdatedDoesNotOpenTheMirror() {
+        OmCommand.Builder end = report(Step.CONTINUE);
+        end.getReportMirrorBuilder().setEndsRound(true).setStaysClosed(true);
+        replica.must(end.build());
+
+        assertThatThrownBy(() -> lookUp("key")).hasMessageContaining("have changed at its source");
+    }
+
+    @Test
     void readersNeverSeeTheKeysOfOneRoundUnderTheRightsOfAnother() {
         String owner = replica.bucket(V, B).getOwner();
         copySettings("another owner");

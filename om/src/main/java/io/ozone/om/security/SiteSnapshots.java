@@ -12,6 +12,7 @@ import io.ozone.wire.om.ListChangesQuery;
 import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.PlanRestoreQuery;
 import io.ozone.wire.om.RenameSnapshotCommand;
+import io.ozone.wire.om.RewriteBucketCommand;
 import io.ozone.wire.om.SetSnapshotScheduleCommand;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,13 +30,17 @@ final class SiteSnapshots {
                 || call instanceof RenameSnapshotCommand
                 || call instanceof DeleteSnapshotCommand
                 || call instanceof SetSnapshotScheduleCommand
+                // It can lower the redundancy of their keys.
+                || call instanceof RewriteBucketCommand
                 || call instanceof ListChangesQuery
                 || call instanceof PlanRestoreQuery;
         if (isOfSnapshots
                 && rows.get(OmTables.MIRRORS, Rows.bucket(Demand.text(call, "volume"), Demand.text(call, "bucket")))
                         .filter(Mirror::getSite)
                         .isPresent()) {
-            throw new Refusal(ErrorCode.PERMISSION_DENIED, "Only administrators manage the snapshots of a second site");
+            throw new Refusal(
+                    ErrorCode.PERMISSION_DENIED,
+                    "Only administrators manage the snapshots and copies of a second site");
         }
     }
 }

@@ -34,7 +34,7 @@ final class KeySettler {
     private final String owner;
     private final PartThreads partThreads = new PartThreads();
 
-    /** The last date that was accepted. The keys that have proved it may be settled and rewritten later. */
+    /** The last date that was accepted. The keys that have proved it may be rewritten later. */
     private volatile long sourceCreatedMillis;
 
     /**
@@ -77,8 +77,7 @@ final class KeySettler {
         SourceListing listing = new SourceListing(source.s3(), source.bucket(), source.hasVersions());
         Mirror.Builder known = mirror.toBuilder();
         known.getStateBuilder().setSourceCreatedMillis(sourceCreatedMillis);
-        long created = SourceIdentity.requireSame(
-                source.s3(), known.build(), listing, unfiltered(), means.store().mirrors());
+        long created = SourceIdentity.requireSameAfterSwitch(source.s3(), known.build(), listing, unfiltered());
         if (created != 0) {
             sourceCreatedMillis = created;
         }

@@ -1,12 +1,8 @@
 package io.ozone.s3.mirror;
 
-import io.ozone.client.Mirrors;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.om.Mirror;
-import io.ozone.wire.om.SettledKey;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -27,39 +23,37 @@ final class SourceIdentity {
     }
 
     /**
-     * For a bucket that reads through. Clients may have rewritten its settled keys, and the source can't harm these. So
-     * only the other local keys speak against the source, and without any there is nothing to protect.
+     * For a bucket that reads through, whose first keys clients may have rewritten. If they have left no copy of a
+     * source that was copied whole, nothing depends on that source any more.
      */
-    static long requireSame(S3Client s3, Mirror mirror, KeyWalk.Listing source, ObjectStore local, Mirrors mirrors) {
+    static long requireSameAfterSwitch(S3Client s3, Mirror mirror, KeyWalk.Listing source, ObjectStore local) {
         KeyWalk.Listing copies = KeyWalk.listingOf(local, mirror.getBucket());
         return requireSame(
                 s3,
                 mirror,
-                () -> startsAlike(new KeyWalk(source, copies, ""))
-                        || beforeFirstUnsettled(copies, mirrors, mirror.getBucket())
-                                .map(position -> startsAlike(new KeyWalk(source, copies, position)))
-                                .orElse(true));
+                () -> beforeFirstCopy(copies, mirror.getSwitchedMillis())
+                        .map(position -> startsAlike(new KeyWalk(source, copies, position)))
+                        .orElse(mirror.getState().hasCopied()));
     }
 
-    /** A position for a walk; empty = all local keys are settled. */
-    private static Optional<String> beforeFirstUnsettled(KeyWalk.Listing copies, Mirrors mirrors, String bucket) {
+    /** A position for a walk; empty = clients have written all local versions. Copies have their source's times. */
+    private static Optional<String> beforeFirstCopy(KeyWalk.Listing local, long switchedMillis) {
         String position = "";
-        while (true) {
-            KeyWalk.Page page = copies.after(new KeyWalk.Marker(position, ""));
-            List<String> keys =
-                    page.versions().stream().map(Version::key).distinct().toList();
-            Map<String, SettledKey> rows =
-                    mirrors.settled(bucket, keys, List.of()).getKeysMap();
-            for (String key : keys) {
-                if (!SettledKey.getDefaultInstance().equals(rows.get(key))) {
+        String key = "";
+        for (KeyWalk.Marker next = new KeyWalk.Marker("", ""); next != null; ) {
+            KeyWalk.Page page = local.after(next);
+            for (Version version : page.versions()) {
+                if (!version.key().equals(key)) {
+                    position = key;
+                    key = version.key();
+                }
+                if (version.modifiedMillis() <= switchedMillis) {
                     return Optional.of(position);
                 }
-                position = key;
             }
-            if (page.next() == null) {
-                return Optional.empty();
-            }
+            next = page.next();
         }
+        return Optional.empty();
     }
 
     private static long requireSame(S3Client s3, Mirror mirror, BooleanSupplier keysAgree) {

@@ -137,7 +137,7 @@ public final class MirrorCommands {
         if (command.getEndsRound() && MirrorNames.isOfAllBuckets(mirror)) {
             mirror.clearWaiting();
         } else if (command.getEndsRound()) {
-            OwnRounds.keep(tx, stamp, mirror, command.getState().getRunning().getFindingCount() == 0);
+            OwnRounds.keep(tx, stamp, mirror, command);
         }
         if (command.getStep() == ReportMirrorCommand.Step.RELEASE) {
             mirror.clearLease();
@@ -151,7 +151,7 @@ public final class MirrorCommands {
                 whole.getCopySettings().getVolume(), whole.getCopySettings().getBucket());
         Mirror mirror = requireLease(tx, row, whole.getMirror().getLease());
         if (mirror.getWaiting()) {
-            OwnRounds.keep(tx, stamp, mirror, true);
+            OwnRounds.keep(tx, stamp, mirror, ReportMirrorCommand.getDefaultInstance());
             Followers.of(tx, row).keySet().stream()
                     .filter(id -> !id.equals(Followers.OWN))
                     .forEach(id -> Followers.release(tx, stamp, row, id, 0));

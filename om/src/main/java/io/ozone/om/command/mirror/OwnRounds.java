@@ -20,6 +20,7 @@ import io.ozone.wire.om.MirrorOrBuilder;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.PortableSettings;
+import io.ozone.wire.om.ReportMirrorCommand;
 import io.ozone.wire.om.SnapshotRow;
 import java.util.List;
 
@@ -31,8 +32,8 @@ import java.util.List;
 final class OwnRounds {
     private OwnRounds() {}
 
-    /** @param lacksNothing whether the round has copied all keys */
-    static void keep(Tx tx, Stamp stamp, MirrorOrBuilder mirror, boolean lacksNothing) {
+    static void keep(Tx tx, Stamp stamp, MirrorOrBuilder mirror, ReportMirrorCommand end) {
+        boolean lacksNothing = end.getState().getRunning().getFindingCount() == 0;
         String row = rowOf(mirror);
         List<Long> kept = find(tx, mirror).getSnapshotsList();
         if (kept.isEmpty() || Snapshots.hasChanges(tx, row, kept.getLast()) || (lacksNothing && kept.size() > 1)) {
@@ -47,7 +48,7 @@ final class OwnRounds {
                     Followers.OWN,
                     own.toBuilder().setSettings(settings).build());
         }
-        setBetweenRounds(tx, mirror, false);
+        setBetweenRounds(tx, mirror, end.getStaysClosed());
     }
 
     /** Gives the mirror the settings of a new round, whose keys it does not have yet. */

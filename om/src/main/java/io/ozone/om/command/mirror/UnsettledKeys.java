@@ -71,13 +71,12 @@ public final class UnsettledKeys {
     }
 
     private static void checkSetting(Tx tx, OmCommand whole, Bucket bucket) {
-        // The source's rules go on deleting keys that are not settled, so a change here would only seem to save them.
-        if (whole.getPutBucketConfiguration().getConfiguration().getKind() == BucketConfigurationKind.LIFECYCLE
-                || whole.getDeleteBucketConfiguration().getKind() == BucketConfigurationKind.LIFECYCLE) {
+        // The source's rules go on deleting keys that are not settled, so milder ones would only seem to save them.
+        if (whole.getPutBucketConfiguration().getConfiguration().getKind() == BucketConfigurationKind.LIFECYCLE) {
             throw new Refusal(
                     ErrorCode.INVALID_BUCKET_STATE,
                     "Bucket " + bucket.getName() + " still reads through to its source, whose lifecycle rules apply."
-                            + " Change its own when 'ozone mirror status' no longer lists it");
+                            + " To stop them, delete the lifecycle there and here");
         }
         // The copy of the settings would undo this change.
         ReadThrough.requireSettled(tx, bucket, ReadThrough.SETTINGS);

@@ -1,6 +1,7 @@
 package io.ozone.s3.mirror.site;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.ozone.client.Mirrors;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
@@ -15,7 +16,9 @@ import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.MirrorFinding;
 import io.ozone.wire.om.S3Secret;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +26,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Makes the identities that have come from another site equal to that site's. It leaves this cluster's own ones alone.
@@ -46,9 +51,9 @@ record IdentitySync(
     void adoptReturning() {
         IdentityUnits local = readLocal();
         IdentityUnits returning = readSource();
-        Set<String> standIns = returning.lockedOut();
+        Set<String> notCopied = returning.notCopied();
         for (String unit : returning.marked()) {
-            if (local.markOf(unit).isEmpty() && !standIns.contains(unit)) {
+            if (local.markOf(unit).isEmpty() && !notCopied.contains(unit)) {
                 change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, ""));
             }
         }
@@ -58,21 +63,18 @@ record IdentitySync(
     void run(boolean comparesSecrets) {
         IdentityUnits local = readLocal();
         IdentityUnits wanted = readSource();
-        Set<String> standIns = wanted.lockedOut();
+        // The real ones are here, and may have marks of an earlier switch.
+        wanted.notCopied().forEach(local::takeForOwn);
         Set<String> copied = choose(wanted, local);
         // Half of the changes could give rights that nobody has had, so the source's death must not interrupt them.
         Map<String, Map<String, S3Secret>> changed = new LinkedHashMap<>();
         for (String unit : copied) {
-            if (standIns.contains(unit) && !local.rowsOf(unit).isEmpty()) {
-                addFinding(unit, "The source has only a stand-in for it, so it stays as it is here");
-            } else if (comparesSecrets || !isCurrent(unit, wanted, local)) {
+            if (comparesSecrets || !isCurrent(unit, wanted, local)) {
                 changed.put(unit, readNewSecrets(wanted.rowsOf(unit), local.rowsOf(unit)));
             }
         }
         requireSameHistory.run();
-        List<String> gone = inOrder(local.marked()).reversed().stream()
-                .filter(unit -> !copied.contains(unit))
-                .toList();
+        List<String> gone = findGone(copied, wanted, local);
         // A group or policy can deny, so it stays until its holders have changed.
         gone.stream().filter(unit -> !isReferable(unit)).forEach(unit -> remove(unit, wanted, local));
         changed.forEach((unit, secrets) -> {
@@ -127,7 +129,9 @@ record IdentitySync(
                     .filter(other -> !wanted.rowsOf(other).isEmpty() || isOwn(other, local))
                     .findFirst();
             if (isOwn(unit, local)) {
-                if (!local.isFirstAdministrator(unit)) {
+                if (wanted.isNotCopied(unit)) {
+                    addFinding(unit, "The source has only a stand-in for it, so it stays as it is here");
+                } else if (!local.isFirstAdministrator(unit)) {
                     addFinding(unit, "This cluster has its own of this name. Delete that to follow the source's");
                 }
             } else if (missing.isPresent()) {
@@ -140,6 +144,28 @@ record IdentitySync(
             }
         }
         return copied;
+    }
+
+    /** Holders come first. A group or policy can deny, so it stays while one of this cluster's own units has it. */
+    private List<String> findGone(Set<String> copied, IdentityUnits wanted, IdentityUnits local) {
+        Map<String, String> holders = new HashMap<>();
+        Consumer<String> keep = unit -> local.referencesOf(unit).forEach(held -> holders.put(held, unit));
+        local.units().keySet().stream().filter(unit -> isOwn(unit, local)).forEach(keep);
+        List<String> gone = new ArrayList<>();
+        for (String unit : inOrder(
+                        Sets.union(new TreeSet<>(local.marked()), wanted.units().keySet()))
+                .reversed()) {
+            if (copied.contains(unit) || isOwn(unit, local)) {
+                continue;
+            }
+            if (holders.containsKey(unit) && !local.rowsOf(unit).isEmpty()) {
+                addFinding(unit, "It stays as it was, until you take it from " + holders.get(unit));
+                keep.accept(unit);
+            } else {
+                gone.add(unit);
+            }
+        }
+        return gone;
     }
 
     private static boolean isOwn(String unit, IdentityUnits local) {
@@ -229,16 +255,14 @@ record IdentitySync(
 
     /**
      * A mark without rows says that the source has deleted the unit. If the source returns to a backup and then follows
-     * this cluster, it deletes the unit again. So a unit that only can't be copied loses its mark.
+     * this cluster, it deletes the unit again. So the mark of a unit that only can't be copied says that.
      */
     private void remove(String unit, IdentityUnits wanted, IdentityUnits local) {
-        ChangeIdentitiesCommand.Builder change = ChangeIdentitiesCommand.newBuilder()
-                .addAllRemovedIdentities(local.rowsOf(unit).keySet());
-        if (!wanted.rowsOf(unit).isEmpty()) {
-            change.addRemovedIdentities(FollowedNames.mark(unit));
-        }
-        if (change.getRemovedIdentitiesCount() > 0) {
-            change(change);
+        String digest = wanted.rowsOf(unit).isEmpty() ? "" : IdentityUnits.NOT_COPIED;
+        if (!local.rowsOf(unit).isEmpty()
+                || !local.markOf(unit).map(IdentityRow::getId).equals(Optional.of(digest))) {
+            change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, digest)
+                    .addAllRemovedIdentities(local.rowsOf(unit).keySet()));
         }
     }
 

@@ -27,7 +27,9 @@ import java.util.stream.Stream;
  * @param records all other rows, such as the marks
  */
 record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, IdentityRow> records) {
-    private static final String STAND_IN = "not-copied";
+    /** Names the policy of a stand-in, and is the digest in the mark of a unit that could not be copied at all. */
+    static final String NOT_COPIED = "not-copied";
+
     private static final String DENY_ALL = """
             {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "*", "Resource": "*"}]}""";
 
@@ -82,6 +84,11 @@ record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, Id
                 .toList();
     }
 
+    /** Only in this reading. */
+    void takeForOwn(String unit) {
+        records.remove(FollowedNames.mark(unit));
+    }
+
     boolean isFirstAdministrator(String unit) {
         return FollowedNames.firstAdministrator(unit)
                 .filter(records::containsKey)
@@ -101,22 +108,23 @@ record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, Id
                     .setUser(IamUser.getDefaultInstance())
                     .clearAttachedPolicies()
                     .clearInlinePolicies();
-            denied.addInlinePoliciesBuilder().setKey(STAND_IN).setValue(DENY_ALL);
+            denied.addInlinePoliciesBuilder().setKey(NOT_COPIED).setValue(DENY_ALL);
             units.put(unit, Map.of(unit, denied.build()));
         }
         return user.hasUser();
     }
 
-    /** The users that {@link #lockOut} has stored here. The real ones exist only at the other site. */
-    Set<String> lockedOut() {
-        return units.keySet().stream()
-                .filter(unit ->
-                        rowsOf(unit)
-                                .getOrDefault(unit, IdentityRow.getDefaultInstance())
-                                .getInlinePoliciesList()
-                                .stream()
-                                .anyMatch(policy -> policy.getKey().equals(STAND_IN)))
-                .collect(Collectors.toSet());
+    /** The units that could not be copied to this site. It has none of their rows, or a user's stand-in. */
+    Set<String> notCopied() {
+        return marked().stream().filter(this::isNotCopied).collect(Collectors.toSet());
+    }
+
+    boolean isNotCopied(String unit) {
+        IdentityRow main = rowsOf(unit).get(unit);
+        return main == null
+                ? markOf(unit).filter(mark -> mark.getId().equals(NOT_COPIED)).isPresent()
+                : main.getInlinePoliciesList().stream()
+                        .anyMatch(policy -> policy.getKey().equals(NOT_COPIED));
     }
 
     /** The groups and stored policies from which the unit has rights. */

@@ -29,7 +29,9 @@ final class RightsWatch {
 
     void compare(PortableSettings wanted, PortableSettings own) {
         differ = !PortableRights.areEqual(wanted, own);
-        closeIfTheyDiffer();
+        if (differ) {
+            target.portable().closeToReaders();
+        }
     }
 
     /** For any thread, as often as it likes. */
@@ -46,10 +48,7 @@ final class RightsWatch {
         differ = false;
     }
 
-    /** The end of a round opens the mirror, although that round may have the earlier rights. */
-    void closeIfTheyDiffer() {
-        if (differ) {
-            target.portable().closeToReaders();
-        }
+    boolean differ() {
+        return differ;
     }
 }

@@ -216,8 +216,7 @@ public final class SiteJob {
         }
         MirrorPass done = pass.finish();
         // Any later report says that the round is complete, so a forced promotion must return to it by then.
-        lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true));
-        rights.closeIfTheyDiffer();
+        lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true).setStaysClosed(rights.differ()));
         lease.leavePass(next -> {
             if (next.getBase() == 0) {
                 next.setLatest(done.toBuilder().clearFindings());

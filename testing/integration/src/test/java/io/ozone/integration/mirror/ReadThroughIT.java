@@ -42,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.BucketLifecycleConfiguration;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -327,8 +328,31 @@ final class ReadThroughIT {
                                 .partNumber(1)
                                 .eTag("0".repeat(32))
                                 .build())))));
+    }
+
+    @Test
+    void theLifecycleCanBeDeletedAndNotReplaced() {
+        BucketLifecycleConfiguration expiry = BucketLifecycleConfiguration.builder()
+                .rules(rule -> rule.status("Enabled")
+                        .filter(filter -> filter.prefix(""))
+                        .expiration(after -> after.days(1)))
+                .build();
+        createSource("aging-old", false);
+        first.putBucketLifecycleConfiguration(
+                request -> request.bucket("aging-old").lifecycleConfiguration(expiry));
+        followAndPause("old", "aging-old", "aging");
+        switchPaused("aging");
+
         assertRefused(
-                409, "InvalidBucketState", () -> second.deleteBucketLifecycle(request -> request.bucket("decided")));
+                409,
+                "InvalidBucketState",
+                () -> second.putBucketLifecycleConfiguration(
+                        request -> request.bucket("aging").lifecycleConfiguration(expiry)));
+        second.deleteBucketLifecycle(request -> request.bucket("aging"));
+        assertRefused(
+                404,
+                "NoSuchLifecycleConfiguration",
+                () -> second.getBucketLifecycleConfiguration(request -> request.bucket("aging")));
     }
 
     @Test
@@ -348,7 +372,7 @@ final class ReadThroughIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void onlyCopiesThatAreNotSettledSpeakAgainstASourceWithAnotherDate(boolean isRewritten) {
+    void onlyCopiesSpeakAgainstASourceWithAnotherDate(boolean isRewritten) {
         String bucket = "dated-" + isRewritten;
         String source = bucket + "-old";
         createSource(source, false);
@@ -366,6 +390,27 @@ final class ReadThroughIT {
         } else {
             assertRefused(503, "ServiceUnavailable", () -> get(second, bucket, "late"));
         }
+    }
+
+    @Test
+    void settledCopiesSpeakAgainstAnotherSource() {
+        createSource("proven-old", false);
+        put("proven-old", "copied");
+        followAndPause("old", "proven-old", "proven");
+        switchPaused("proven");
+        assertRefused(
+                412,
+                "PreconditionFailed",
+                () -> patiently(() -> second.putObject(
+                        request -> request.bucket("proven").key("copied").ifNoneMatch("*"), RequestBody.empty())));
+        first.deleteObject(request -> request.bucket("proven-old").key("copied"));
+        first.deleteBucket(request -> request.bucket("proven-old"));
+        createSource("proven-old", false);
+
+        mirror("resume proven");
+
+        await().atMost(LONGEST_WAIT)
+                .untilAsserted(() -> assertThat(mirror("status proven")).contains("it may be another one"));
     }
 
     @Test

@@ -246,6 +246,12 @@ final class SecondSiteIT {
             BucketSnapshots ofOwner =
                     gateway.asGateway().as(Site.ADMIN).bucket("s3v", "plain").snapshots();
             assertThatThrownBy(() -> ofOwner.delete("any")).hasMessageContaining("Only administrators");
+            assertThatThrownBy(() -> gateway.asGateway()
+                            .as(Site.ADMIN)
+                            .bucket("s3v", "plain")
+                            .rewrites()
+                            .start(null))
+                    .hasMessageContaining("Only administrators");
         }
         try (S3Client thief = SecureS3.client(standby.cluster, "site", READER_SECRET)) {
             assertThatThrownBy(() -> SiteWire.over(thief)

@@ -48,6 +48,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sequences between two sites that the simulation does not draw: identities, the list of buckets, and rights. */
 final class TwoSitesTest implements Site.Link {
@@ -146,14 +148,21 @@ final class TwoSitesTest implements Site.Link {
         return IdentityRow.newBuilder().setGroup(IamGroup.getDefaultInstance());
     }
 
-    @Test
-    void aFailbackDestroysNeitherAGroupThatCouldNotBeCopiedNorItsMember() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFailbackDestroysNeitherAGroupThatCouldNotBeCopiedNorItsMember(boolean hasSwitchedBefore) {
         store(main, GROUP, group());
         store(main, USER, IdentityRow.newBuilder().setUser(IamUser.newBuilder().addGroups("staff")));
         main.user.setS3Secret("ann", "the-secret-of-ann", "");
         IdentityRow.Builder policy = IdentityRow.newBuilder().setPolicy(IamPolicy.getDefaultInstance());
-        store(standby, POLICY, policy);
         followAll(standby, false);
+        if (hasSwitchedBefore) {
+            failOver();
+            followAll(main, true);
+            main.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setForce(true));
+            followAll(standby, true);
+        }
+        store(standby, POLICY, policy);
         store(main, POLICY, policy);
         store(main, GROUP, group().addAttachedPolicies(IdentityNames.POLICY_ARN + "shared"));
         runJob(standby, ALL);
@@ -165,6 +174,30 @@ final class TwoSitesTest implements Site.Link {
         assertThat(find(main, GROUP)).isPresent();
         assertThat(find(main, USER).orElseThrow().getUser().getGroupsList()).containsExactly("staff");
         assertThat(main.user.isS3Secret("ann", "the-secret-of-ann")).isTrue();
+    }
+
+    @Test
+    void aGroupStaysWhileAUserOfTheSecondSiteIsItsMember() {
+        store(main, GROUP, group());
+        followAll(standby, false);
+        store(
+                standby,
+                USER,
+                IdentityRow.newBuilder().setUser(IamUser.newBuilder().addGroups("staff")));
+        main.user
+                .identities()
+                .change(ChangeIdentitiesCommand.newBuilder()
+                        .addRemovedIdentities(GROUP)
+                        .build());
+
+        assertThat(runJob(standby, ALL).getCopied().getFindingsList())
+                .extracting(MirrorFinding::getKey)
+                .containsExactly(GROUP);
+        assertThat(find(standby, GROUP)).isPresent();
+
+        store(standby, USER, IdentityRow.newBuilder().setUser(IamUser.getDefaultInstance()));
+        runJob(standby, ALL);
+        assertThat(find(standby, GROUP)).isEmpty();
     }
 
     @Test
