@@ -103,6 +103,9 @@ final class CreateCommand extends MirrorAction {
                     ? "Bucket %s follows %s; 'ozone mirror status %1$s' shows the progress.".formatted(bucket, source)
                     : "This cluster follows all buckets of %s; 'ozone mirror status' shows the progress."
                             .formatted(all);
+            if (reverse) {
+                text += " Unless %s takes the writes already, run 'ozone mirror promote' there now.".formatted(remote);
+            }
             output().done(text, Map.of("bucket", bucket, "source", all.isEmpty() ? source : all));
         }
     }

@@ -2,6 +2,7 @@ package io.ozone.cli.mirror;
 
 import static io.ozone.cli.Word.word;
 
+import com.google.common.base.Strings;
 import io.ozone.cli.Group;
 import io.ozone.cli.Output;
 import io.ozone.client.Mirrors;
@@ -48,13 +49,14 @@ public final class MirrorCommands {
                 output().lines(MirrorText.text(bucket, mirror), MirrorText.fields(bucket, mirror));
                 return;
             }
-            try (Output.Rows rows = output().rows("bucket", "source", "activity", "completeAsOf")) {
+            try (Output.Rows rows = output().rows("bucket", "source", "activity", "completeAsOf", "obstacle")) {
                 for (Mirror mirror : mirrors.list()) {
                     rows.add(
                             mirrors.nameOf(mirror),
                             MirrorText.source(mirror),
                             MirrorText.activity(mirror),
-                            MirrorText.currentAsOf(mirror).orElse(null));
+                            MirrorText.currentAsOf(mirror).orElse(null),
+                            Strings.emptyToNull(mirror.getState().getObstacle()));
                 }
             }
         }

@@ -90,8 +90,11 @@ final class RemoteCommands {
             }
             mirrors.setRemote(remote.build());
             output().done(
-                            "Remote %s is registered; 'ozone mirror create %1$s/BUCKET' copies a bucket."
-                                    .formatted(name),
+                            remote.getSite()
+                                    ? "Site %s is registered. At the second site, run 'ozone mirror create --all'."
+                                            .formatted(name)
+                                    : "Remote %s is registered; 'ozone mirror create %1$s/BUCKET' copies a bucket."
+                                            .formatted(name),
                             Map.of("name", name, "endpoint", remote.getEndpoint()));
         }
     }

@@ -56,7 +56,7 @@ class StatusCommandTest {
                         "127.0.0.2 up OM, SCM, datanode 0.4.0 1 1.0 GB 3.0 GB",
                         "127.0.0.3 up OM, SCM, datanode 0.4.0 1 1.0 GB 3.0 GB",
                         "",
-                        "Note: Quotas and the keys of lost containers are not checked, because that needs Recon.");
+                        "Note: Quotas, mirrors and the keys of lost containers are not checked, because that needs Recon.");
     }
 
     @Test

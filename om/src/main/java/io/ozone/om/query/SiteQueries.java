@@ -66,8 +66,13 @@ final class SiteQueries {
     /** The source may have deleted secrets before it has opened the bucket, or closed it before it has stored them. */
     static void refuseKeys(Reader stored, Bucket bucket, OmQuery query, BiConsumer<Reader, OmQuery> authorization) {
         if (OF_KEYS.contains(query.getQueryCase()) && !isAdministrator(stored, query, authorization)) {
+            // Clients wait for the next round, but not for an operator.
+            boolean isStopped = stored.get(OmTables.MIRRORS, Rows.bucket(bucket.getVolume(), bucket.getName()))
+                    .filter(mirror -> mirror.getPaused()
+                            || !mirror.getState().getObstacle().isEmpty())
+                    .isPresent();
             throw new Refusal(
-                    ErrorCode.BUSY,
+                    isStopped ? ErrorCode.INVALID_BUCKET_STATE : ErrorCode.BUSY,
                     "Bucket " + bucket.getName() + " or its rights have changed at its source. It can be read again"
                             + " when the mirror has caught up, or is promoted");
         }

@@ -71,7 +71,7 @@ public record ClusterStatus(ClusterView view, List<Problem> problems, boolean ha
             remarks.add("Backups, restores and the read-only switch are not checked; only administrators see them");
         }
         if (!hasNamespace && view.scm().isPresent()) {
-            remarks.add("Quotas and the keys of lost containers are not checked, because that needs Recon");
+            remarks.add("Quotas, mirrors and the keys of lost containers are not checked, because that needs Recon");
         }
         return remarks;
     }

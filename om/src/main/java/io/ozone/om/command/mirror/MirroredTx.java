@@ -176,7 +176,8 @@ public record MirroredTx(Tx tx, Stamp stamp, MirrorWrite write, boolean isOfGate
                 .isPresent()) {
             throw new Refusal(
                     ErrorCode.INVALID_BUCKET_STATE,
-                    "Bucket " + bucketRow + " is a mirror, and takes no changes until 'ozone mirror promote'");
+                    "Bucket " + bucketRow
+                            + " is a mirror, so only its source takes changes. See 'ozone mirror status'");
         }
     }
 

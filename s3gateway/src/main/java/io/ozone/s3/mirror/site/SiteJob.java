@@ -46,7 +46,9 @@ import org.slf4j.LoggerFactory;
 public final class SiteJob {
     private static final Logger LOG = LoggerFactory.getLogger(SiteJob.class);
 
-    static final String ACCEPT_SOURCE = "'ozone mirror resume --accept-source' follows it, and deletes what it lacks";
+    static final String ACCEPT_SOURCE =
+            "'ozone mirror promote NAME --force' keeps what is here. 'ozone mirror resume NAME"
+                    + " --accept-source' follows that source, and deletes what it lacks";
 
     private static final Duration VERIFICATIONS = Duration.ofDays(7);
     private static final Duration TURN = Duration.ofSeconds(5);

@@ -149,7 +149,7 @@ final class ImportFiguresIT {
     }
 
     /**
-     * The source is a bucket of the same cluster, with empty objects, because filling MinIO would take most of the time.
+     * The source is a bucket of the same cluster, with empty objects, because filling MinIO would take too long.
      * Each sample collects the gateway's garbage, so these imports are not timed.
      */
     @Test

@@ -9,6 +9,7 @@ import io.ozone.client.BucketOptions;
 import io.ozone.client.DeleteOptions;
 import io.ozone.client.PutOptions;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.common.time.VirtualClock;
@@ -270,7 +271,10 @@ final class TwoSitesTest implements Site.Link {
         OmQuery.Builder read = OmQuery.newBuilder();
         read.getCallerBuilder().setUser("alice").setGateway(true);
         read.getLookupKeyBuilder().setVolume(Site.VOLUME).setBucket(Site.BUCKET).setKey("key");
-        assertThatThrownBy(() -> standby.om.query(read.build())).hasMessageContaining("have changed at its source");
+        assertThatThrownBy(() -> standby.om.query(read.build()))
+                .hasMessageContaining("have changed at its source")
+                .isInstanceOfSatisfying(
+                        OzoneException.class, e -> assertThat(e.code().retry()).isEqualTo(ErrorCode.Retry.NEVER));
         link = request -> request;
         runJob(standby, Site.BUCKET);
         assertThat(standby.om.query(read.build()).hasKey()).isTrue();
