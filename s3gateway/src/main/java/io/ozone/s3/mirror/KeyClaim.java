@@ -47,7 +47,7 @@ final class KeyClaim implements AutoCloseable {
     }
 
     /** Waits while another gateway copies the key. After true, call {@link #close}; false = the key is settled. */
-    boolean take(Clock clock) throws InterruptedException {
+    boolean take(Clock clock, CopyThreads threads) throws InterruptedException {
         long seen = 0;
         long seenNanos = clock.nanos();
         for (long pause = FIRST_POLL_MILLIS; ; pause = Math.min(2 * pause, POLL_MILLIS)) {
@@ -60,10 +60,10 @@ final class KeyClaim implements AutoCloseable {
                 seenNanos = clock.nanos();
             }
             if ((seen == 0 || clock.nanos() - seenNanos > SILENCE.toNanos()) && tryTake(seen)) {
-                Thread.ofVirtual().name("mirror-claim").start(this::renew);
+                threads.renewals().execute(this::renew);
                 return true;
             }
-            Thread.sleep(pause);
+            threads.pause().of(Duration.ofMillis(pause));
         }
     }
 

@@ -32,7 +32,7 @@ final class KeySettler {
     private final SourceObjects source;
     private final IntConsumer pace;
     private final String owner;
-    private final PartThreads partThreads = new PartThreads();
+    private final PartThreads partThreads;
 
     /** The last date that was accepted. The keys that have proved it may be rewritten later. */
     private volatile long sourceCreatedMillis;
@@ -54,6 +54,7 @@ final class KeySettler {
         this.source = new SourceObjects(s3, mirror.getSourceBucket(), settings.hasVersions(), settings.hasLocks());
         this.settings = settings;
         this.pace = pace;
+        this.partThreads = new PartThreads(means.threads().partHelpers());
         this.sourceCreatedMillis = mirror.getState().getSourceCreatedMillis();
         this.owner = means.store().bucket(mirror.getBucket()).owner();
     }
@@ -87,7 +88,7 @@ final class KeySettler {
     /** Copies the settings once, before clients can change them or any key. */
     void settleSettings() throws InterruptedException {
         KeyClaim claim = new KeyClaim(means.store().mirrors(), mirror.getBucket(), readThrough, SETTINGS);
-        if (claim.take(means.clock())) {
+        if (claim.take(means.clock(), means.threads())) {
             try (claim) {
                 settings.applyTo(means.store().mirroring(owner, claim.right()), mirror.getBucket());
                 claim.settle();
@@ -104,7 +105,7 @@ final class KeySettler {
     void settle(String key, Supplier<List<Version>> versions, MirrorPass.Builder counts) throws IOException {
         KeyClaim claim = new KeyClaim(means.store().mirrors(), mirror.getBucket(), readThrough, key);
         try {
-            if (!claim.take(means.clock())) {
+            if (!claim.take(means.clock(), means.threads())) {
                 return;
             }
         } catch (InterruptedException e) {

@@ -18,7 +18,11 @@ import software.amazon.awssdk.services.s3.S3Client;
 /** Runs the next pass of a mirror that follows a bucket through S3. */
 public final class MirrorJob {
     /** What the jobs of a gateway share. */
-    public record Means(OzoneObjectStore store, ObjectEncryption encryption, Clock clock) {}
+    public record Means(OzoneObjectStore store, ObjectEncryption encryption, Clock clock, CopyThreads threads) {
+        public Means(OzoneObjectStore store, ObjectEncryption encryption, Clock clock) {
+            this(store, encryption, clock, CopyThreads.REAL);
+        }
+    }
 
     private final Means means;
     private final MirrorLease lease;
@@ -119,7 +123,13 @@ public final class MirrorJob {
         return new KeySync(
                 source,
                 target,
-                new VersionCopy(source, target, means.encryption(), rule, pace),
+                new VersionCopy(
+                        source,
+                        target,
+                        means.encryption(),
+                        rule,
+                        pace,
+                        new PartThreads(means.threads().partHelpers())),
                 kind == MirrorPass.Kind.LAST,
                 means.clock());
     }

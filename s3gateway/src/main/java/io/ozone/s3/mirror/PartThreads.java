@@ -22,7 +22,11 @@ final class PartThreads {
         void of(int number) throws IOException;
     }
 
-    private final Semaphore free = new Semaphore(MOST);
+    private final Semaphore free;
+
+    PartThreads(int helpers) {
+        free = new Semaphore(helpers);
+    }
 
     /**
      * Returns when no part is under way any more, also if it fails. No part is begun after a failure.

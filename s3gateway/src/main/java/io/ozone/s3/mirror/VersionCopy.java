@@ -55,15 +55,6 @@ record VersionCopy(
     private static final Pattern OF_PARTS = Pattern.compile("[0-9a-fA-F]{32}-([1-9]\\d{0,4})");
     private static final int SMALL_BYTES = 1 << 20;
 
-    VersionCopy(
-            SourceObjects source,
-            Target target,
-            ObjectEncryption encryption,
-            @Nullable DefaultEncryption rule,
-            IntConsumer pace) {
-        this(source, target, encryption, rule, pace, new PartThreads());
-    }
-
     /** @param checked runs when all bytes have passed their checks, just before the commit */
     void copy(Version version, Runnable checked) throws IOException {
         if (version.isMarker()) {

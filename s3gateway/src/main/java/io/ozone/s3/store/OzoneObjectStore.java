@@ -110,6 +110,11 @@ public final class OzoneObjectStore implements ObjectStore {
                                 : clientSettings.with(ClientSettings.OM_TIMEOUT, LONGEST_WAIT),
                         own)
                 .asGateway();
+        return over(client, settings);
+    }
+
+    /** @param client a gateway's, which {@link #close} closes */
+    public static OzoneObjectStore over(OzoneClient client, Settings settings) {
         long cacheBytes = Math.min(
                 settings.get(S3Settings.BLOCK_CACHE_SIZE), Runtime.getRuntime().maxMemory() / 8);
         return new OzoneObjectStore(

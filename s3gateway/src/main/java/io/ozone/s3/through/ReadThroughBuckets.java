@@ -1,5 +1,6 @@
 package io.ozone.s3.through;
 
+import com.google.common.base.Ticker;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.UncheckedExecutionException;
@@ -13,6 +14,7 @@ import io.ozone.s3.mirror.RemoteAddresses;
 import io.ozone.s3.mirror.SourceBucket;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.Sources;
+import io.ozone.server.DaemonThreads;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.Mirror;
@@ -25,7 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Finds the source of a bucket. It remembers connections and the sources' settings, and nothing about keys. */
@@ -35,6 +39,8 @@ public final class ReadThroughBuckets implements Sources {
 
     /** Each read of a key that is not settled has one. */
     private static final int CONNECTIONS = 1024;
+
+    private static final int COPY_THREADS = 64;
 
     private record Connection(Remote remote, S3Client s3) {}
 
@@ -46,23 +52,45 @@ public final class ReadThroughBuckets implements Sources {
     private final MirrorJob.Means means;
     private final Consumer<String> forgetRules;
     private final Mirrors mirrors;
-    private final RemoteAddresses addresses;
+    private final Function<Remote, S3Client> connector;
     private final RequestedCopies copies;
 
     /** By the buckets' numbers. Empty = the mirror has ended. */
-    private final Cache<Long, Optional<SourceBucket>> sources =
-            CacheBuilder.newBuilder().expireAfterWrite(REMEMBERED).build();
+    private final Cache<Long, Optional<SourceBucket>> sources;
 
     /** By the remotes' names. Guarded by this. */
     private final Map<String, Connection> connections = new HashMap<>();
 
     /** @param forgetRules drops what the gateway has cached of a bucket's settings */
     public ReadThroughBuckets(MirrorJob.Means means, RemoteAddresses addresses, Consumer<String> forgetRules) {
+        this(
+                means,
+                remote -> SourceBucket.connect(remote, addresses, CONNECTIONS),
+                DaemonThreads.pool("read-through", COPY_THREADS),
+                forgetRules);
+    }
+
+    /** @param copyThreads copy the keys that requests wait for. {@link #close} stops them */
+    public ReadThroughBuckets(
+            MirrorJob.Means means,
+            Function<Remote, S3Client> connector,
+            ExecutorService copyThreads,
+            Consumer<String> forgetRules) {
         this.forgetRules = forgetRules;
         this.means = means;
         this.mirrors = means.store().mirrors();
-        this.addresses = addresses;
-        this.copies = new RequestedCopies(means.clock());
+        this.connector = connector;
+        this.copies = new RequestedCopies(means.clock(), copyThreads);
+        Ticker ticker = new Ticker() {
+            @Override
+            public long read() {
+                return means.clock().nanos();
+            }
+        };
+        this.sources = CacheBuilder.newBuilder()
+                .expireAfterWrite(REMEMBERED)
+                .ticker(ticker)
+                .build();
     }
 
     @Override
@@ -120,7 +148,7 @@ public final class ReadThroughBuckets implements Sources {
         if (known != null && known.remote.equals(remote)) {
             return known.s3;
         }
-        S3Client s3 = SourceBucket.connect(remote, addresses, CONNECTIONS);
+        S3Client s3 = connector.apply(remote);
         connections.put(remote.getName(), new Connection(remote, s3));
         if (known != null) {
             sources.invalidateAll();

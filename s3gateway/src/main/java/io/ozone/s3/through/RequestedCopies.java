@@ -4,7 +4,6 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.mirror.Failures;
-import io.ozone.server.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +21,6 @@ import org.slf4j.LoggerFactory;
 final class RequestedCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestedCopies.class);
 
-    private static final int THREADS = 64;
     private static final int MOST_KEYS = 10_000;
 
     private static final Duration WAIT = Duration.ofSeconds(5);
@@ -30,12 +28,13 @@ final class RequestedCopies implements AutoCloseable {
     private record Name(long bucket, String key) {}
 
     private final Clock clock;
-    private final ExecutorService threads = DaemonThreads.pool("read-through", THREADS);
+    private final ExecutorService threads;
 
     /** False = the copy was not begun, because too many wait. */
     private final Map<Name, CompletableFuture<Boolean>> running = new ConcurrentHashMap<>();
 
-    RequestedCopies(Clock clock) {
+    RequestedCopies(Clock clock, ExecutorService threads) {
+        this.threads = threads;
         this.clock = clock;
     }
 

@@ -19,7 +19,7 @@ class PartThreadsTest {
     private static final List<Integer> NUMBERS =
             IntStream.rangeClosed(1, 5 * AT_ONCE).boxed().toList();
 
-    private final PartThreads threads = new PartThreads();
+    private final PartThreads threads = new PartThreads(PartThreads.MOST);
     private final Phaser together = new Phaser(AT_ONCE);
     private final AtomicInteger underWay = new AtomicInteger();
 

@@ -3,7 +3,6 @@ package io.ozone.integration.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.mirror.MirrorLease;
 import io.ozone.s3.mirror.site.SiteJob;
@@ -18,9 +17,7 @@ import io.ozone.wire.om.ReportMirrorCommand.Step;
 import io.ozone.wire.om.SiteReply;
 import io.ozone.wire.om.SiteRequest;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -72,7 +69,7 @@ final class Gateways implements Site.Link {
     private final Journal journal;
     private final Surroundings surroundings;
     private final Deque<Job> jobs = new ArrayDeque<>();
-    private final List<Runnable> lateCalls = new ArrayList<>();
+    private final LostCalls lostCalls;
     private double faultRate;
     private long leases;
 
@@ -80,6 +77,7 @@ final class Gateways implements Site.Link {
         this.random = random;
         this.clock = clock;
         this.journal = journal;
+        this.lostCalls = new LostCalls(random, journal);
         this.surroundings = surroundings;
     }
 
@@ -201,20 +199,7 @@ final class Gateways implements Site.Link {
         }
         job.isDead = random.nextInt(3) == 0;
         String end = job.isDead ? ", and the gateway dies" : "";
-        switch (random.nextInt(3)) {
-            case 0 -> journal.add(what + " is lost" + end);
-            case 1 -> {
-                journal.add("the reply to " + what + " is lost" + end);
-                unheard(call);
-            }
-            default -> {
-                journal.add(what + " is delayed" + end);
-                lateCalls.add(() -> {
-                    journal.add(what + " of lease " + job.lease.number() + " arrives");
-                    unheard(call);
-                });
-            }
-        }
+        lostCalls.lose(what, "lease " + job.lease.number(), end, call);
         if (mayRepeat && !job.isDead && random.nextBoolean()) {
             return call(what, true, call);
         }
@@ -238,23 +223,11 @@ final class Gateways implements Site.Link {
         });
     }
 
-    private void unheard(Supplier<?> call) {
-        try {
-            var _ = call.get();
-        } catch (OzoneException e) {
-            journal.add("nobody hears " + e.code());
-        }
-    }
-
     void deliverLateCall() {
-        if (!lateCalls.isEmpty()) {
-            lateCalls.remove(random.nextInt(lateCalls.size())).run();
-        }
+        lostCalls.deliverOne();
     }
 
     void deliverLateCalls() {
-        while (!lateCalls.isEmpty()) {
-            deliverLateCall();
-        }
+        lostCalls.deliverAll();
     }
 }

@@ -7,23 +7,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What has happened in a run. It also carries a failed check past the copier, which survives every failure. */
-final class Journal {
+public final class Journal {
     private static final int SHOWN_LINES = Integer.getInteger("site.simulation.lines", 60);
 
     private final List<String> lines = new ArrayList<>();
     private Throwable failure;
 
-    static OzoneException fault() {
+    public static OzoneException fault() {
         return ErrorCode.UNREACHABLE.failure("a simulated fault");
     }
 
-    void add(String line) {
+    public void add(String line) {
         if (failure == null) {
             lines.add(line);
         }
     }
 
-    void check(Runnable step) {
+    public void check(Runnable step) {
         try {
             if (failure == null) {
                 step.run();
@@ -33,17 +33,17 @@ final class Journal {
         }
     }
 
-    void rethrow() {
+    public void rethrow() {
         if (failure != null) {
             Throwables.throwIfUnchecked(failure);
         }
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return List.copyOf(lines);
     }
 
-    String end() {
+    public String end() {
         return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
     }
 }

@@ -21,26 +21,30 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The one datanode behind all pipelines of a {@link FakeScm}. It has no socket, and never fails. */
-final class MemoryDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implements AutoCloseable {
-    private static final String HOST = "127.0.0.77";
-    private static final String ADDRESS = HOST + ":9859";
+public final class MemoryDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implements AutoCloseable {
+    /** Tests run at the same time in one JVM, where each datanode needs a name of its own. */
+    private static final AtomicInteger STARTED = new AtomicInteger();
 
     /** The chunks of each block, by their offsets in it. */
     private final Map<BlockId, NavigableMap<Long, WriteRequest>> blocks = new HashMap<>();
 
+    private final String address;
     private final Server server;
     private long index;
 
-    MemoryDatanode(FakeScm scm) throws IOException {
-        scm.host = HOST;
-        server = InProcessServerBuilder.forName(ADDRESS)
+    public MemoryDatanode(FakeScm scm) throws IOException {
+        int number = STARTED.incrementAndGet();
+        scm.host = "127.77." + number / 250 % 250 + "." + (1 + number % 250);
+        address = scm.host + ":9859";
+        server = InProcessServerBuilder.forName(address)
                 .directExecutor()
                 .addService(this)
                 .build()
                 .start();
-        Channels.localServerStarted(ADDRESS);
+        Channels.localServerStarted(address);
     }
 
     @Override
@@ -108,7 +112,7 @@ final class MemoryDatanode extends DatanodeDataGrpc.DatanodeDataImplBase impleme
 
     @Override
     public void close() {
-        Channels.localServerStopped(ADDRESS);
+        Channels.localServerStopped(address);
         server.shutdownNow();
     }
 }

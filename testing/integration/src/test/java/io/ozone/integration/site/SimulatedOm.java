@@ -56,7 +56,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** OM's service, admission, state machine and queries, without Raft. A call is answered before it returns. */
-final class SimulatedOm implements AutoCloseable {
+public final class SimulatedOm implements AutoCloseable {
     private static final int METADATA_BYTES = 1 << 20;
     private static final int BATCH = 2;
     private static final Origin ORIGIN = new Origin(null, () -> "127.0.0.1", false);
@@ -69,7 +69,7 @@ final class SimulatedOm implements AutoCloseable {
     private final Proposals proposals;
     private final OmService service;
 
-    SimulatedOm(Path directory, FakeScm blockSpace, VirtualClock clock) {
+    public SimulatedOm(Path directory, FakeScm blockSpace, VirtualClock clock) {
         replica = new Replica(directory);
         scm = new ScmCalls(FakeScm.CLUSTER, List.of(blockSpace.address()), FakeScm.DEADLINE);
         log = new HeldLog(replica, Runnable::run) {
@@ -106,11 +106,11 @@ final class SimulatedOm implements AutoCloseable {
         service.onSnapshotWork(() -> run(new SnapshotRestores(proposals)));
     }
 
-    OmReply submit(OmCommand command) {
+    public OmReply submit(OmCommand command) {
         return await(observer -> service.submit(command, ORIGIN, observer));
     }
 
-    OmAnswer query(OmQuery query) {
+    public OmAnswer query(OmQuery query) {
         return await(observer -> service.query(query, ORIGIN, observer));
     }
 
@@ -161,7 +161,7 @@ final class SimulatedOm implements AutoCloseable {
         return !own.isEmpty() && Snapshots.hasChanges(replica.reader(), row, own.getLast());
     }
 
-    List<String> violations() {
+    public List<String> violations() {
         return replica.violations();
     }
 

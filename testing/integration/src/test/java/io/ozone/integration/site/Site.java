@@ -30,30 +30,30 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** One cluster with its clients. The calls of its copier pass the {@link Link}, and all others are reliable. */
-final class Site extends OzoneManagerGrpc.OzoneManagerImplBase implements AutoCloseable {
-    static final String VOLUME = "data";
-    static final String BUCKET = "bucket";
+public final class Site extends OzoneManagerGrpc.OzoneManagerImplBase implements AutoCloseable {
+    public static final String VOLUME = "data";
+    public static final String BUCKET = "bucket";
     static final String REMOTE = "other";
 
-    private static final String COPIER = "copier";
+    public static final String COPIER = "copier";
 
     /** Carries the calls of the copier to its own OM. */
-    interface Link {
+    public interface Link {
         OmReply submit(Site site, OmCommand command);
 
         OmAnswer query(Site site, OmQuery query);
     }
 
     final String name;
-    final SimulatedOm om;
+    public final SimulatedOm om;
     final OzoneClient user;
-    final OzoneClient gateway;
-    final OzoneClient copier;
+    public final OzoneClient gateway;
+    public final OzoneClient copier;
 
     private final Link link;
     private final GrpcServer server;
 
-    Site(String name, SimulatedOm om, Link link) {
+    public Site(String name, SimulatedOm om, Link link) {
         this.name = name;
         this.om = om;
         this.link = link;
@@ -101,15 +101,15 @@ final class Site extends OzoneManagerGrpc.OzoneManagerImplBase implements AutoCl
         return user.bucket(VOLUME, BUCKET);
     }
 
-    Mirrors mirrors() {
+    public Mirrors mirrors() {
         return gateway.mirrors(VOLUME);
     }
 
-    Optional<Mirror> findMirror() {
+    public Optional<Mirror> findMirror() {
         return mirrors().find(BUCKET);
     }
 
-    MirrorState state() {
+    public MirrorState state() {
         return findMirror().orElseThrow().getState();
     }
 
@@ -124,11 +124,11 @@ final class Site extends OzoneManagerGrpc.OzoneManagerImplBase implements AutoCl
                                 .setReverse(reverse));
     }
 
-    void change(ChangeMirrorCommand.Builder change) {
+    public void change(ChangeMirrorCommand.Builder change) {
         mirrors().change(BUCKET, change);
     }
 
-    void request(MirrorPass.Kind kind) {
+    public void request(MirrorPass.Kind kind) {
         change(ChangeMirrorCommand.newBuilder()
                 .setRequest(MirrorRequest.newBuilder().setKind(kind)));
     }
