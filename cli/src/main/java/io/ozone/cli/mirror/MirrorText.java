@@ -79,8 +79,9 @@ final class MirrorText {
         if (mirror.getState().getFileTree()) {
             return Optional.of("its source lists keys in another order than S3");
         }
-        if (!mirror.getState().getHasSettings()) {
-            return Optional.of("no gateway has begun its first pass");
+        // Only a copy can prove a source whose creation date changes, as it does at AWS with a new policy.
+        if (!mirror.getState().hasCopied() && mirror.getState().getRunning().getCopiedVersions() == 0) {
+            return Optional.of("it has copied nothing yet");
         }
         return mirror.getPaused() ? Optional.of("it is paused") : Optional.empty();
     }

@@ -79,9 +79,7 @@ final class KeySettler {
         Mirror.Builder known = mirror.toBuilder();
         known.getStateBuilder().setSourceCreatedMillis(sourceCreatedMillis);
         long created = SourceIdentity.requireSameAfterSwitch(source.s3(), known.build(), listing, unfiltered());
-        if (created != 0) {
-            sourceCreatedMillis = created;
-        }
+        sourceCreatedMillis = created;
         return created;
     }
 

@@ -46,6 +46,8 @@ record SettlingPass(MirrorJob.Means means, MirrorLease lease) {
         MirrorPass done = new Step(settler, mirror.getSwitchedMillis())
                 .runFor(keys, lease.continuePass(begun, MirrorState.Builder::setRunning), workers);
         if (lease.mayPromote(done)) {
+            // The listing of a bucket that was created anew during the pass has just ended early.
+            settler.requireSameSource();
             abortOwnUploads(means.store().as(settler.owner()), bucket);
             lease.promote();
         }

@@ -16,10 +16,11 @@ final class SourceIdentity {
 
     private SourceIdentity() {}
 
-    /** Returns when the bucket was created; 0 = the remote's key can't see the bucket in a listing. */
+    /** Returns when the bucket was created; 0 = the remote's key has never seen the bucket in a listing. */
     static long requireSame(S3Client s3, Mirror mirror, KeyWalk.Listing source, ObjectStore local) {
         KeyWalk.Listing copies = KeyWalk.listingOf(local, mirror.getBucket());
-        return requireSame(s3, mirror, () -> startsAlike(new KeyWalk(source, copies, "")));
+        return requireSame(
+                s3, mirror, () -> sample(new KeyWalk(source, copies, "")).anyMatch(KeyWalk.Key::isEqual));
     }
 
     /**
@@ -28,12 +29,14 @@ final class SourceIdentity {
      */
     static long requireSameAfterSwitch(S3Client s3, Mirror mirror, KeyWalk.Listing source, ObjectStore local) {
         KeyWalk.Listing copies = KeyWalk.listingOf(local, mirror.getBucket());
-        return requireSame(
-                s3,
-                mirror,
-                () -> beforeFirstCopy(copies, mirror.getSwitchedMillis())
-                        .map(position -> startsAlike(new KeyWalk(source, copies, position)))
-                        .orElse(mirror.getState().hasCopied()));
+        return requireSame(s3, mirror, () -> isProvenByCopies(mirror, source, copies));
+    }
+
+    static boolean isProvenByCopies(Mirror mirror, KeyWalk.Listing source, KeyWalk.Listing local) {
+        return beforeFirstCopy(local, mirror.getSwitchedMillis())
+                .map(position -> sample(new KeyWalk(source, local, position))
+                        .anyMatch(key -> hasOriginal(key, mirror.getSwitchedMillis())))
+                .orElse(mirror.getState().hasCopied());
     }
 
     /** A position for a walk; empty = clients have written all local versions. Copies have their source's times. */
@@ -65,14 +68,23 @@ final class SourceIdentity {
                     "Bucket %s has another creation date and other keys at the source, so it may be another one. 'ozone mirror resume %s --accept-source' follows it, and deletes what it lacks",
                     mirror.getSourceBucket(), mirror.getBucket());
         }
-        return created;
+        return created == 0 ? known : created;
     }
 
-    private static boolean startsAlike(KeyWalk keys) {
+    /** A later version proves nothing, since it may have been copied from the wrong source. */
+    private static boolean hasOriginal(KeyWalk.Key key, long switchedMillis) {
+        return key.local().stream()
+                .filter(copy -> copy.modifiedMillis() <= switchedMillis)
+                .findFirst()
+                .filter(copy -> key.source().stream().anyMatch(version -> version.isCopiedBy(copy)))
+                .isPresent();
+    }
+
+    private static Stream<KeyWalk.Key> sample(KeyWalk keys) {
         return Stream.generate(keys::next)
                 .limit(SAMPLED_KEYS)
                 .takeWhile(Optional::isPresent)
-                .anyMatch(key -> key.orElseThrow().isEqual());
+                .map(Optional::orElseThrow);
     }
 
     private static long findCreation(S3Client s3, String name) {

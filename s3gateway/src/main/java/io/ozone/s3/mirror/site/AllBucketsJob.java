@@ -93,11 +93,14 @@ public final class AllBucketsJob {
         }
         lease.change(next -> next.setKnown(state.getHistory()));
         lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true));
-        // No trouble with a bucket may hold a revocation back.
-        identities.ifPresent(sync -> sync.run(lease.request() != 0));
+        // No trouble with a bucket may hold a revocation back, and no trouble with identities a bucket.
+        Optional<String> conflict = identities.flatMap(sync -> sync.run(lease.request() != 0));
         Catalog wanted = Catalog.read(source::bucketsAfter, mirrors);
         requireSameHistory.run();
         follow(wanted, calls);
+        if (conflict.isPresent()) {
+            throw ErrorCode.INVALID_STATE.failure("No change of an identity arrives, because %s", conflict.get());
+        }
         end();
     }
 

@@ -1,7 +1,6 @@
 package io.ozone.s3.mirror.site;
 
 import com.google.common.collect.Maps;
-import com.google.common.collect.Sets;
 import io.ozone.client.Mirrors;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
@@ -16,23 +15,18 @@ import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.MirrorFinding;
 import io.ozone.wire.om.S3Secret;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Makes the identities that have come from another site equal to that site's. It leaves this cluster's own ones alone.
- * A unit that would get rights from one of these, in place of its source's of the same name, is not copied.
  *
  * @param requireSameHistory fails if the source has returned to a backup
  * @param copier the gateway's own client, with the lease
@@ -50,46 +44,47 @@ record IdentitySync(
     /** After a switch, the identities that the other site has got from this one follow that site. */
     void adoptReturning() {
         IdentityUnits local = readLocal();
-        IdentityUnits returning = readSource();
-        Set<String> notCopied = returning.notCopied();
-        for (String unit : returning.marked()) {
-            if (local.markOf(unit).isEmpty() && !notCopied.contains(unit)) {
+        for (String unit : readSource().marked()) {
+            if (local.markOf(unit).isEmpty()) {
                 change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, ""));
             }
         }
     }
 
-    /** @param comparesSecrets also those whose rows say that they have not changed */
-    void run(boolean comparesSecrets) {
+    /**
+     * @param comparesSecrets also those whose rows say that they have not changed
+     * @return why the identities can't follow; empty = they do
+     */
+    Optional<String> run(boolean comparesSecrets) {
         IdentityUnits local = readLocal();
         IdentityUnits wanted = readSource();
-        // The real ones are here, and may have marks of an earlier switch.
-        wanted.notCopied().forEach(local::takeForOwn);
-        Set<String> copied = choose(wanted, local);
+        Optional<String> conflict = findConflict(wanted, local);
+        if (conflict.isPresent()) {
+            return conflict;
+        }
         // Half of the changes could give rights that nobody has had, so the source's death must not interrupt them.
         Map<String, Map<String, S3Secret>> changed = new LinkedHashMap<>();
-        for (String unit : copied) {
-            if (comparesSecrets || !isCurrent(unit, wanted, local)) {
+        for (String unit : inOrder(wanted.units().keySet())) {
+            if (local.isOwn(unit)) {
+                if (!local.isFirstAdministrator(unit)) {
+                    addFinding(unit, "This cluster has its own of this name. Delete that to follow the source's");
+                }
+            } else if (comparesSecrets || !isCurrent(unit, wanted, local)) {
                 changed.put(unit, readNewSecrets(wanted.rowsOf(unit), local.rowsOf(unit)));
             }
         }
         requireSameHistory.run();
-        List<String> gone = findGone(copied, wanted, local);
+        List<String> gone = findGone(wanted, local);
         // A group or policy can deny, so it stays until its holders have changed.
-        gone.stream().filter(unit -> !isReferable(unit)).forEach(unit -> remove(unit, wanted, local));
-        changed.forEach((unit, secrets) -> {
-            try {
-                if (!secrets.isEmpty() || !isCurrent(unit, wanted, local)) {
-                    copy(unit, secrets, wanted, local);
-                }
-            } catch (OzoneException e) {
-                if (e.code() != ErrorCode.INVALID_ARGUMENT && e.code() != ErrorCode.ATOMIC_WRITE_CONFLICT) {
-                    throw e;
-                }
-                addFinding(unit, Failures.describe(e));
+        gone.stream().filter(unit -> !isReferable(unit)).forEach(unit -> remove(unit, local));
+        for (String unit : changed.keySet()) {
+            Optional<String> refusal = tryCopy(unit, Objects.requireNonNull(changed.get(unit)), wanted, local);
+            if (refusal.isPresent() && isReferable(unit)) {
+                return Optional.of(unit + " can't be copied: " + refusal.get());
             }
-        });
-        gone.stream().filter(IdentitySync::isReferable).forEach(unit -> remove(unit, wanted, local));
+            refusal.ifPresent(reason -> addFinding(unit, reason));
+        }
+        gone.stream().filter(IdentitySync::isReferable).forEach(unit -> remove(unit, local));
         wanted.records().forEach((name, row) -> {
             if (FollowedNames.travels(name) && !local.records().containsKey(name)) {
                 ChangeIdentitiesCommand.Builder change = ChangeIdentitiesCommand.newBuilder();
@@ -97,6 +92,7 @@ record IdentitySync(
                 change(change);
             }
         });
+        return Optional.empty();
     }
 
     private IdentityUnits readLocal() {
@@ -120,56 +116,29 @@ record IdentitySync(
         throw ErrorCode.BUSY.failure("The source's identities have changed during each of %d readings", READINGS);
     }
 
-    /** In the order in which they are copied. */
-    private Set<String> choose(IdentityUnits wanted, IdentityUnits local) {
-        Set<String> copied = new LinkedHashSet<>();
-        for (String unit : inOrder(wanted.units().keySet())) {
-            Optional<String> missing = wanted.referencesOf(unit).stream()
-                    .filter(other -> !copied.contains(other))
-                    .filter(other -> !wanted.rowsOf(other).isEmpty() || isOwn(other, local))
-                    .findFirst();
-            if (isOwn(unit, local)) {
-                if (wanted.isNotCopied(unit)) {
-                    addFinding(unit, "The source has only a stand-in for it, so it stays as it is here");
-                } else if (!local.isFirstAdministrator(unit)) {
-                    addFinding(unit, "This cluster has its own of this name. Delete that to follow the source's");
-                }
-            } else if (missing.isPresent()) {
-                addFinding(unit, "It may do nothing here, because " + missing.get() + " is not copied");
-                if (wanted.lockOut(unit)) {
-                    copied.add(unit);
-                }
-            } else {
-                copied.add(unit);
-            }
-        }
-        return copied;
+    /** A holder would get the rights of the wrong group or policy, or lose a Deny. */
+    private static Optional<String> findConflict(IdentityUnits wanted, IdentityUnits local) {
+        Optional<String> twin = wanted.units().keySet().stream()
+                .flatMap(unit -> Stream.concat(Stream.of(unit), wanted.referencesOf(unit).stream()))
+                .filter(unit -> isReferable(unit) && local.isOwn(unit))
+                .map(unit -> "both sites have their own " + unit + ". Delete it at one of them")
+                .findFirst();
+        Set<String> gone = Set.copyOf(findGone(wanted, local));
+        return twin.or(() -> local.units().keySet().stream()
+                .filter(local::isOwn)
+                .flatMap(holder -> local.referencesOf(holder).stream()
+                        .filter(gone::contains)
+                        .map(unit ->
+                                "the source has deleted %s. Take it from this cluster's %s".formatted(unit, holder)))
+                .findFirst());
     }
 
-    /** Holders come first. A group or policy can deny, so it stays while one of this cluster's own units has it. */
-    private List<String> findGone(Set<String> copied, IdentityUnits wanted, IdentityUnits local) {
-        Map<String, String> holders = new HashMap<>();
-        Consumer<String> keep = unit -> local.referencesOf(unit).forEach(held -> holders.put(held, unit));
-        local.units().keySet().stream().filter(unit -> isOwn(unit, local)).forEach(keep);
-        List<String> gone = new ArrayList<>();
-        for (String unit : inOrder(
-                        Sets.union(new TreeSet<>(local.marked()), wanted.units().keySet()))
-                .reversed()) {
-            if (copied.contains(unit) || isOwn(unit, local)) {
-                continue;
-            }
-            if (holders.containsKey(unit) && !local.rowsOf(unit).isEmpty()) {
-                addFinding(unit, "It stays as it was, until you take it from " + holders.get(unit));
-                keep.accept(unit);
-            } else {
-                gone.add(unit);
-            }
-        }
-        return gone;
-    }
-
-    private static boolean isOwn(String unit, IdentityUnits local) {
-        return local.rowsOf(unit).containsKey(unit) && local.markOf(unit).isEmpty();
+    /** Holders come first. */
+    private static List<String> findGone(IdentityUnits wanted, IdentityUnits local) {
+        return inOrder(local.marked()).reversed().stream()
+                .filter(unit ->
+                        wanted.rowsOf(unit).isEmpty() && !local.rowsOf(unit).isEmpty())
+                .toList();
     }
 
     private static boolean isReferable(String unit) {
@@ -213,6 +182,22 @@ record IdentitySync(
         return secrets;
     }
 
+    /** Returns why OM refuses the unit. */
+    private Optional<String> tryCopy(
+            String unit, Map<String, S3Secret> secrets, IdentityUnits wanted, IdentityUnits local) {
+        try {
+            if (!secrets.isEmpty() || !isCurrent(unit, wanted, local)) {
+                copy(unit, secrets, wanted, local);
+            }
+            return Optional.empty();
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.INVALID_ARGUMENT && e.code() != ErrorCode.ATOMIC_WRITE_CONFLICT) {
+                throw e;
+            }
+            return Optional.of(Failures.describe(e));
+        }
+    }
+
     private void copy(String unit, Map<String, S3Secret> secrets, IdentityUnits wanted, IdentityUnits local) {
         Map<String, IdentityRow> rows = wanted.rowsOf(unit);
         Map<String, IdentityRow> old = local.rowsOf(unit);
@@ -253,17 +238,10 @@ record IdentitySync(
         }
     }
 
-    /**
-     * A mark without rows says that the source has deleted the unit. If the source returns to a backup and then follows
-     * this cluster, it deletes the unit again. So the mark of a unit that only can't be copied says that.
-     */
-    private void remove(String unit, IdentityUnits wanted, IdentityUnits local) {
-        String digest = wanted.rowsOf(unit).isEmpty() ? "" : IdentityUnits.NOT_COPIED;
-        if (!local.rowsOf(unit).isEmpty()
-                || !local.markOf(unit).map(IdentityRow::getId).equals(Optional.of(digest))) {
-            change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, digest)
-                    .addAllRemovedIdentities(local.rowsOf(unit).keySet()));
-        }
+    /** The mark stays. If the source returns to a backup and then follows this cluster, it deletes the unit again. */
+    private void remove(String unit, IdentityUnits local) {
+        change(ChangeIdentitiesCommand.newBuilder()
+                .addAllRemovedIdentities(local.rowsOf(unit).keySet()));
     }
 
     /** @param digest empty = the unit is not complete yet */

@@ -6,7 +6,6 @@ import io.ozone.client.Identities;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.FollowedNames;
 import io.ozone.common.identity.IdentityNames;
-import io.ozone.wire.om.IamUser;
 import io.ozone.wire.om.IdentityList;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.NamedIdentity;
@@ -14,10 +13,8 @@ import io.ozone.wire.om.ReadIdentitiesQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,12 +24,6 @@ import java.util.stream.Stream;
  * @param records all other rows, such as the marks
  */
 record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, IdentityRow> records) {
-    /** Names the policy of a stand-in, and is the digest in the mark of a unit that could not be copied at all. */
-    static final String NOT_COPIED = "not-copied";
-
-    private static final String DENY_ALL = """
-            {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "*", "Resource": "*"}]}""";
-
     static IdentityList page(Identities identities, String after) {
         return identities.read(ReadIdentitiesQuery.newBuilder()
                 .setPrefix("")
@@ -84,47 +75,15 @@ record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, Id
                 .toList();
     }
 
-    /** Only in this reading. */
-    void takeForOwn(String unit) {
-        records.remove(FollowedNames.mark(unit));
+    /** Whether the unit was created here, and has not travelled. */
+    boolean isOwn(String unit) {
+        return rowsOf(unit).containsKey(unit) && markOf(unit).isEmpty();
     }
 
     boolean isFirstAdministrator(String unit) {
         return FollowedNames.firstAdministrator(unit)
                 .filter(records::containsKey)
                 .isPresent();
-    }
-
-    /**
-     * Replaces a user by one without keys, who may do nothing. Without any row, it would have default rights under
-     * another sign-in, and none of its Deny statements.
-     *
-     * @return whether the unit is a user
-     */
-    boolean lockOut(String unit) {
-        IdentityRow user = rowsOf(unit).getOrDefault(unit, IdentityRow.getDefaultInstance());
-        if (user.hasUser()) {
-            IdentityRow.Builder denied = user.toBuilder()
-                    .setUser(IamUser.getDefaultInstance())
-                    .clearAttachedPolicies()
-                    .clearInlinePolicies();
-            denied.addInlinePoliciesBuilder().setKey(NOT_COPIED).setValue(DENY_ALL);
-            units.put(unit, Map.of(unit, denied.build()));
-        }
-        return user.hasUser();
-    }
-
-    /** The units that could not be copied to this site. It has none of their rows, or a user's stand-in. */
-    Set<String> notCopied() {
-        return marked().stream().filter(this::isNotCopied).collect(Collectors.toSet());
-    }
-
-    boolean isNotCopied(String unit) {
-        IdentityRow main = rowsOf(unit).get(unit);
-        return main == null
-                ? markOf(unit).filter(mark -> mark.getId().equals(NOT_COPIED)).isPresent()
-                : main.getInlinePoliciesList().stream()
-                        .anyMatch(policy -> policy.getKey().equals(NOT_COPIED));
     }
 
     /** The groups and stored policies from which the unit has rights. */

@@ -423,12 +423,13 @@ final class SecondSiteIT {
         main.run("iam user create bob");
         main.run("iam group add staff bob");
 
+        eventually(() -> assertThat(standby.run("mirror status")).contains("both sites have their own group/staff"));
+        assertThat(standby.attempt("iam user info bob").exitCode()).isNotZero();
+
+        standby.run("iam group delete staff");
+        eventually(() -> standby.run("iam user info bob"));
         eventually(() -> assertThat(standby.run("mirror status main:*"))
-                .contains("short-lived: This cluster has its own bucket", "user/bob: It may do nothing here"));
-        assertThat(standby.client.identities().principal("user/bob").getPrincipal())
-                .satisfies(bob -> assertThat(bob.getUser().getGroupsList()).isEmpty())
-                .satisfies(
-                        bob -> assertThat(bob.getInlinePolicies(0).getValue()).contains("Deny"));
+                .contains("short-lived: This cluster has its own bucket"));
     }
 
     @Test

@@ -151,7 +151,7 @@ final class TwoSitesTest implements Site.Link {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aFailbackDestroysNeitherAGroupThatCouldNotBeCopiedNorItsMember(boolean hasSwitchedBefore) {
+    void noIdentityChangesWhileBothSitesHaveTheirOwnPolicyOfOneName(boolean hasSwitchedBefore) {
         store(main, GROUP, group());
         store(main, USER, IdentityRow.newBuilder().setUser(IamUser.newBuilder().addGroups("staff")));
         main.user.setS3Secret("ann", "the-secret-of-ann", "");
@@ -166,13 +166,15 @@ final class TwoSitesTest implements Site.Link {
         store(standby, POLICY, policy);
         store(main, POLICY, policy);
         store(main, GROUP, group().addAttachedPolicies(IdentityNames.POLICY_ARN + "shared"));
-        runJob(standby, ALL);
-        assertThat(find(standby, GROUP)).isEmpty();
+        main.user.createBucket(Site.VOLUME, Site.BUCKET, BucketOptions.DEFAULT);
+        assertThat(runJob(standby, ALL).getObstacle()).contains(POLICY);
+        assertThat(find(standby, GROUP).orElseThrow().getAttachedPoliciesList()).isEmpty();
+        assertThat(standby.findMirror()).isPresent();
 
         failOver();
-        assertThat(followAll(main, true).getObstacle()).isEmpty();
+        assertThat(followAll(main, true).getObstacle()).contains(POLICY);
 
-        assertThat(find(main, GROUP)).isPresent();
+        assertThat(find(main, GROUP).orElseThrow().getAttachedPoliciesList()).hasSize(1);
         assertThat(find(main, USER).orElseThrow().getUser().getGroupsList()).containsExactly("staff");
         assertThat(main.user.isS3Secret("ann", "the-secret-of-ann")).isTrue();
     }
@@ -191,9 +193,7 @@ final class TwoSitesTest implements Site.Link {
                         .addRemovedIdentities(GROUP)
                         .build());
 
-        assertThat(runJob(standby, ALL).getCopied().getFindingsList())
-                .extracting(MirrorFinding::getKey)
-                .containsExactly(GROUP);
+        assertThat(runJob(standby, ALL).getObstacle()).contains(GROUP, USER);
         assertThat(find(standby, GROUP)).isPresent();
 
         store(standby, USER, IdentityRow.newBuilder().setUser(IamUser.getDefaultInstance()));
