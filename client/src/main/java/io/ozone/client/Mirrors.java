@@ -20,6 +20,7 @@ import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.ReportMirrorCommand;
 import io.ozone.wire.om.ServiceListQuery;
+import io.ozone.wire.om.Services;
 import io.ozone.wire.om.SetRemoteCommand;
 import io.ozone.wire.om.SettledKeys;
 import java.util.ArrayList;
@@ -150,11 +151,10 @@ public final class Mirrors {
                 .getS3Secret();
     }
 
-    /** A number that changes when this cluster's namespace is replaced, or returns to a backup. */
-    public long history() {
+    /** Has this cluster's id, and its history, which changes when the namespace is replaced or returns to a backup. */
+    public Services cluster() {
         return query(OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance()))
-                .getServices()
-                .getHistory();
+                .getServices();
     }
 
     public String nameOf(Mirror mirror) {

@@ -82,7 +82,17 @@ final class PromoteCommand extends RequestCommand {
                 force(mirrors, name);
             }
         } else {
+            requireIdentities(require(mirrors, names.getFirst()));
             promote(mirrors, names);
+        }
+    }
+
+    /** They are promoted last, and a switch can't be given up once a bucket is promoted. */
+    private static void requireIdentities(Mirror mirror) {
+        if (mirror.getIdentities() && !mirror.getState().getObstacle().isEmpty()) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "Nothing was promoted, because the identities don't follow: %s",
+                    mirror.getState().getObstacle());
         }
     }
 

@@ -7,6 +7,7 @@ import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.common.time.Clock;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.MirrorState;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.ReportMirrorCommand.Step;
 import java.security.SecureRandom;
@@ -135,14 +136,16 @@ public final class Copier implements AutoCloseable {
                 .forEach(wanted::add);
     }
 
-    /** A round costs only its changes, so it rests until the next poll. */
+    /** A round costs only its changes, so the next begins with the next poll. An idle bucket skips one. */
     private long restNanos(Mirror mirror) {
         if (!mirror.getSite() || mirror.getLease() != 0) {
             return intervalNanos;
         }
-        boolean isAwaited = mirror.getRequest().getNumber()
-                > mirror.getState().getAnswered().getRequest();
-        return isAwaited ? 0 : pollNanos / 2;
+        MirrorState state = mirror.getState();
+        boolean isAwaited =
+                mirror.getRequest().getNumber() > state.getAnswered().getRequest();
+        boolean isBusy = state.hasVerifying() || state.getCopied().getVersions() > 0;
+        return isAwaited || isBusy ? 0 : pollNanos / 2;
     }
 
     private long unchangedNanos(Mirror mirror, long now) {

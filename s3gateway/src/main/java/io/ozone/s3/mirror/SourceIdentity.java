@@ -12,7 +12,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Recognises a source bucket that was created anew. A mirror of an empty new bucket would delete all its keys. */
 final class SourceIdentity {
-    private static final int SAMPLED_KEYS = 1_000;
+    /** The first equal key ends a sample, but clients may have deleted many keys before it. */
+    private static final int SAMPLED_KEYS = 100_000;
 
     private SourceIdentity() {}
 

@@ -78,10 +78,10 @@ public final class AllBucketsJob {
         OzoneClient copier = gateway.mirroring(
                 MirrorWrite.newBuilder().setLease(lease.number()).build());
         Runnable requireSameHistory = () -> requireHistory(source.state());
-        Optional<IdentitySync> identities = Optional.of(
-                        new IdentitySync(source, requireSameHistory, copier, mirrors, pass, clock))
-                .filter(any -> mirror.getIdentities());
         SiteState state = source.state();
+        Optional<IdentitySync> identities = Optional.of(new IdentitySync(
+                        source, state.getClusterId(), requireSameHistory, copier, mirrors, pass, clock))
+                .filter(any -> mirror.getIdentities());
         requireHistory(state);
         if (mirror.getWaiting()) {
             if (state.getFrozen()) {

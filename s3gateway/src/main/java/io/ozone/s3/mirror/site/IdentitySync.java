@@ -22,18 +22,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Makes the identities that have come from another site equal to that site's. It leaves this cluster's own ones alone.
  *
+ * @param sourceId the id of the source's cluster
  * @param requireSameHistory fails if the source has returned to a backup
  * @param copier the gateway's own client, with the lease
  * @param mirrors of the same client
  */
 record IdentitySync(
         SiteSource source,
+        String sourceId,
         Runnable requireSameHistory,
         OzoneClient copier,
         Mirrors mirrors,
@@ -41,11 +45,23 @@ record IdentitySync(
         Clock clock) {
     private static final int READINGS = 5;
 
-    /** After a switch, the identities that the other site has got from this one follow that site. */
+    /**
+     * After a switch, the identities that the other site has got from this one follow that site. Those that were
+     * exchanged only with an earlier cluster don't, since their absence there is no deletion.
+     */
     void adoptReturning() {
         IdentityUnits local = readLocal();
-        for (String unit : readSource().marked()) {
-            if (local.markOf(unit).isEmpty()) {
+        Set<String> returning = new TreeSet<>(readSource().marked());
+        Predicate<String> isOfSource = unit -> local.markOf(unit)
+                .filter(mark -> mark.getDescription().equals(sourceId))
+                .isPresent();
+        for (String unit : local.marked()) {
+            if (!isOfSource.test(unit) && !returning.contains(unit)) {
+                change(ChangeIdentitiesCommand.newBuilder().addRemovedIdentities(FollowedNames.mark(unit)));
+            }
+        }
+        for (String unit : returning) {
+            if (!isOfSource.test(unit)) {
                 change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, ""));
             }
         }
@@ -245,13 +261,14 @@ record IdentitySync(
     }
 
     /** @param digest empty = the unit is not complete yet */
-    private static ChangeIdentitiesCommand.Builder withMark(
+    private ChangeIdentitiesCommand.Builder withMark(
             ChangeIdentitiesCommand.Builder change, String unit, String digest) {
         change.addIdentitiesBuilder()
                 .setName(FollowedNames.mark(unit))
                 .getRowBuilder()
                 .setName(unit)
                 .setId(digest)
+                .setDescription(sourceId)
                 .setLink(unit);
         return change;
     }

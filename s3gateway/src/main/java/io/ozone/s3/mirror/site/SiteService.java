@@ -16,6 +16,7 @@ import io.ozone.s3.error.S3Exception;
 import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorWrite;
 import io.ozone.wire.om.Remote;
+import io.ozone.wire.om.Services;
 import io.ozone.wire.om.SiteRead;
 import io.ozone.wire.om.SiteReply;
 import io.ozone.wire.om.SiteRequest;
@@ -77,9 +78,11 @@ public record SiteService(OzoneClient gateway, String s3Volume, DataKeys keys) {
             throw ErrorCode.PERMISSION_DENIED.failure(
                     "This cluster follows a site itself, and can be followed after its promotion");
         }
+        Services cluster = mirrors.cluster();
         return SiteState.newBuilder()
                 .setFrozen(!following.isEmpty())
-                .setHistory(mirrors.history())
+                .setHistory(cluster.getHistory())
+                .setClusterId(cluster.getClusterId())
                 .build();
     }
 

@@ -414,6 +414,29 @@ final class ReadThroughIT {
     }
 
     @Test
+    void theLastPassBeginsAgainAfterItHasMetAnotherSource() {
+        createSource("swapped-old", false);
+        put("swapped-old", "copied");
+        followAndPause("old", "swapped-old", "swapped");
+        putInTwoParts("swapped-old", "large");
+        switchPaused("swapped");
+        mirror("resume swapped --bandwidth 100KB");
+        await().atMost(LONGEST_WAIT).until(() -> isCopying("swapped"));
+        mirror("pause swapped");
+        List.of("copied", "large")
+                .forEach(key -> first.deleteObject(
+                        request -> request.bucket("swapped-old").key(key)));
+        first.deleteBucket(request -> request.bucket("swapped-old"));
+        createSource("swapped-old", false);
+
+        mirror("resume swapped");
+
+        await().atMost(LONGEST_WAIT)
+                .untilAsserted(() -> assertThat(mirror("status swapped")).contains("it may be another one"));
+        assertThat(isCopying("swapped")).isFalse();
+    }
+
+    @Test
     void aMirrorWithoutAFirstPassIsRefusedAtOnce() {
         mirror("create old/absent --name early --owner admin");
 

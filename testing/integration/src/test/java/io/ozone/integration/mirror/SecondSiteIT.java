@@ -426,6 +426,8 @@ final class SecondSiteIT {
         eventually(() -> assertThat(standby.run("mirror status")).contains("both sites have their own group/staff"));
         assertThat(standby.attempt("iam user info bob").exitCode()).isNotZero();
 
+        assertThat(standby.attempt("mirror promote --all main").err()).contains("Nothing was promoted");
+
         standby.run("iam group delete staff");
         eventually(() -> standby.run("iam user info bob"));
         eventually(() -> assertThat(standby.run("mirror status main:*"))

@@ -94,7 +94,11 @@ public final class SimulatedOm implements AutoCloseable {
                 log,
                 new Admission(authorizer, names, limits, keys, new NotificationTargets(Set.of(), 1)),
                 authorizer,
-                new OmQueries(100, Services.newBuilder().setDefaultReplication(Commands.THREE)::build),
+                new OmQueries(
+                        100,
+                        Services.newBuilder()
+                                .setClusterId(directory.getFileName().toString())
+                                .setDefaultReplication(Commands.THREE)::build),
                 new BlockLocator(locations, ends),
                 new FileRecovery(log, ends, new FileLeases(Duration.ofDays(1), () -> 0, () -> 1)),
                 BlockTokens.none(),

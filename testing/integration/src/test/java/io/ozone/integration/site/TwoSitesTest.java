@@ -180,6 +180,21 @@ final class TwoSitesTest implements Site.Link {
     }
 
     @Test
+    void aFailbackFromARebuiltSiteKeepsWhatThatHasNeverSeen(@TempDir Path directory) throws IOException {
+        main.user.setS3Secret("ann", "the-secret-of-ann", "");
+        followAll(standby, false);
+        failOver();
+        followAll(main, true);
+        main.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setForce(true));
+        standby.close();
+        standby = new Site("rebuilt", new SimulatedOm(directory.resolve("rebuilt"), scm, clock), this);
+
+        followAll(main, true);
+
+        assertThat(main.user.isS3Secret("ann", "the-secret-of-ann")).isTrue();
+    }
+
+    @Test
     void aGroupStaysWhileAUserOfTheSecondSiteIsItsMember() {
         store(main, GROUP, group());
         followAll(standby, false);
