@@ -91,7 +91,9 @@ public final class Copier implements AutoCloseable {
         while (!threads.isShutdown()) {
             try {
                 long left = nextPoll - means.clock().nanos();
-                boolean polls = left <= 0 || !endedJobs.tryAcquire(left, TimeUnit.NANOSECONDS);
+                boolean polls = left <= 0
+                        || !endedJobs.tryAcquire(left, TimeUnit.NANOSECONDS)
+                        || running.values().stream().anyMatch(this::hasEndedLongRound);
                 running.values().removeIf(one -> one.thread.isDone());
                 if (polls) {
                     nextPoll = means.clock().nanos() + pollNanos;
@@ -110,6 +112,13 @@ public final class Copier implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Changes have gathered meanwhile, and any rest would add to their lag. */
+    private boolean hasEndedLongRound(Running one) {
+        return one.thread.isDone()
+                && isRound(one.lease.mirror())
+                && means.clock().nanos() - one.begunNanos > pollNanos;
     }
 
     private void reportJobs() {

@@ -51,7 +51,11 @@ public final class SiteJob {
                     + " --accept-source' follows that source, and deletes what it lacks";
 
     private static final Duration VERIFICATIONS = Duration.ofDays(7);
-    private static final Duration TURN = Duration.ofSeconds(5);
+
+    /** A round and the verification's turn after it share this time, since the next round waits for both. */
+    private static final Duration ROUND_AND_TURN = Duration.ofSeconds(6);
+
+    private static final Duration SHORTEST_TURN = Duration.ofSeconds(1);
     private static final long TURN_BYTES = 1L << 30;
 
     /**
@@ -87,9 +91,11 @@ public final class SiteJob {
                 promote();
                 return;
             }
+            long begunNanos = means.clock().nanos();
             beginRound(Kind.COPY);
             finishRound();
-            continueVerification();
+            continueVerification(
+                    begunNanos + ROUND_AND_TURN.toNanos() - means.clock().nanos());
         } catch (SiteSource.RoundLost e) {
             lease.leavePass(state -> state.clearRunning().clearBase());
             throw e;
@@ -260,7 +266,7 @@ public final class SiteJob {
         state.clearRetries().addAllRetries(names);
     }
 
-    private void continueVerification() throws InterruptedException {
+    private void continueVerification(long leftNanos) throws InterruptedException {
         MirrorState state = lease.state();
         MirrorPass begun = chooseVerification(state).orElse(null);
         if (begun == null) {
@@ -270,7 +276,7 @@ public final class SiteJob {
         PassRun pass = lease.continuePass(begun, MirrorState.Builder::setVerifying);
         boolean readsBytes = begun.getKind() == Kind.VERIFY_BYTES;
         RowStep step = new RowComparison(target, copies(snapshot), means.keys(), readsBytes);
-        long endNanos = means.clock().nanos() + TURN.toNanos();
+        long endNanos = means.clock().nanos() + Math.max(leftNanos, SHORTEST_TURN.toNanos());
         boolean hasEnded = new RowWalk(pass, step, workers)
                 .walk(
                         listSource(begun, snapshot, 0),

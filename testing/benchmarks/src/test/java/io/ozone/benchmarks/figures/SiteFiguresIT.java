@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -145,6 +146,11 @@ final class SiteFiguresIT {
             lags.add(lag());
             Figures.pass(Duration.ofMillis(500));
         }
+        Figures.note(
+                "The lag in seconds, in steps of five: %s",
+                IntStream.range(0, lags.size() / 10)
+                        .mapToObj(step -> lags.get(10 * step).toSeconds())
+                        .toList());
         Collections.sort(lags);
         Figures.note(
                 "With at least %d changes a second, the lag is %s in the median, and at most %s",
