@@ -82,6 +82,7 @@ final class PromoteCommand extends RequestCommand {
                 force(mirrors, name);
             }
         } else {
+            requireNotPaused(mirrors, names);
             requireIdentities(require(mirrors, names.getFirst()));
             promote(mirrors, names);
         }

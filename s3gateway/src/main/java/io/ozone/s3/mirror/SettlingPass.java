@@ -25,7 +25,7 @@ record SettlingPass(MirrorJob.Means means, MirrorLease lease) {
             settleAll(s3, workers);
         } catch (OzoneException e) {
             if (e.code() == ErrorCode.INVALID_STATE) {
-                // The source may be another bucket, whose listing has moved the position past keys of the real one.
+                // The source may be another bucket, so nothing that this pass has found counts.
                 lease.leavePass(MirrorState.Builder::clearRunning);
             }
             throw e;
@@ -51,15 +51,19 @@ record SettlingPass(MirrorJob.Means means, MirrorLease lease) {
                 .clearLostSettings()
                 .addAllLostSettings(lost));
         MirrorPass begun = choosePass();
+        SourceListing source = new SourceListing(s3, mirror.getSourceBucket(), settings.hasVersions());
         KeyWalk keys = new KeyWalk(
-                new SourceListing(s3, mirror.getSourceBucket(), settings.hasVersions()),
+                after -> {
+                    KeyWalk.Page page = source.after(after);
+                    // The page of a bucket that was created anew meanwhile would skip keys of the real one.
+                    settler.requireSameSource();
+                    return page;
+                },
                 KeyWalk.listingOf(settler.unfiltered(), bucket),
                 begun.getPosition());
         MirrorPass done = new Step(settler, mirror.getSwitchedMillis())
                 .runFor(keys, lease.continuePass(begun, MirrorState.Builder::setRunning), workers);
         if (lease.mayPromote(done)) {
-            // The listing of a bucket that was created anew during the pass has just ended early.
-            settler.requireSameSource();
             abortOwnUploads(means.store().as(settler.owner()), bucket);
             lease.promote();
         }

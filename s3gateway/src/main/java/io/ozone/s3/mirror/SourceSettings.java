@@ -205,6 +205,20 @@ final class SourceSettings {
     }
 
     private Optional<String> document(StoredConfiguration setting) {
+        try {
+            return requestDocument(setting);
+        } catch (S3Exception e) {
+            // Garage answers without a code for these two. Without them, a bucket allows and deletes less.
+            if (e.statusCode() == 404
+                    && SourceObjects.codeOf(e).isEmpty()
+                    && (setting == StoredConfiguration.CORS || setting == StoredConfiguration.LIFECYCLE)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private Optional<String> requestDocument(StoredConfiguration setting) {
         return document(showing -> {
             Object unused = switch (setting) {
                 case CORS -> s3.getBucketCors(request -> request.bucket(source).overrideConfiguration(showing));

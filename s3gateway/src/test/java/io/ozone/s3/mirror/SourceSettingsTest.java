@@ -72,16 +72,16 @@ class SourceSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "404 page not found", "<html><body><h1>404 Not Found</h1></body></html>"})
-    void anAnswerWithoutACodeIsNoAbsence(String page) {
+    void anAnswerWithoutACodeIsNoAbsenceOfAProtection(String page) {
         for (String setting : List.of("versioning", "object-lock")) {
             bodyOfQuery = query -> query.contains(setting) ? page : ABSENT;
             assertThatThrownBy(() -> read(MirrorState.newBuilder())).isInstanceOf(S3Exception.class);
         }
-        bodyOfQuery = query -> query.contains("cors") ? page : ABSENT;
+        bodyOfQuery = query -> query.matches(".*(cors|lifecycle|encryption).*") ? page : ABSENT;
         assertThat(read(MirrorState.newBuilder()).lost())
                 .singleElement()
                 .asString()
-                .startsWith("cors");
+                .startsWith("encryption");
     }
 
     @Test

@@ -22,9 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -51,17 +49,15 @@ record IdentitySync(
      */
     void adoptReturning() {
         IdentityUnits local = readLocal();
-        Set<String> returning = new TreeSet<>(readSource().marked());
-        Predicate<String> isOfSource = unit -> local.markOf(unit)
-                .filter(mark -> mark.getDescription().equals(sourceId))
-                .isPresent();
+        Set<String> returning = readSource().markedFrom(mirrors.cluster().getClusterId());
+        Set<String> followed = local.markedFrom(sourceId);
         for (String unit : local.marked()) {
-            if (!isOfSource.test(unit) && !returning.contains(unit)) {
+            if (!followed.contains(unit) && !returning.contains(unit)) {
                 change(ChangeIdentitiesCommand.newBuilder().addRemovedIdentities(FollowedNames.mark(unit)));
             }
         }
         for (String unit : returning) {
-            if (!isOfSource.test(unit)) {
+            if (!followed.contains(unit)) {
                 change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, ""));
             }
         }

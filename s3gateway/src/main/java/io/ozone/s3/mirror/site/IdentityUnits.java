@@ -13,8 +13,11 @@ import io.ozone.wire.om.ReadIdentitiesQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +76,12 @@ record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, Id
                 .filter(name -> name.startsWith(FollowedNames.MARKS))
                 .map(name -> name.substring(FollowedNames.MARKS.length()))
                 .toList();
+    }
+
+    Set<String> markedFrom(String clusterId) {
+        return marked().stream()
+                .filter(unit -> markOf(unit).orElseThrow().getDescription().equals(clusterId))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Whether the unit was created here, and has not travelled. */

@@ -195,6 +195,18 @@ final class TwoSitesTest implements Site.Link {
     }
 
     @Test
+    void aRebuiltSiteDoesNotTakeItsPredecessorsGroupForItsOwn(@TempDir Path directory) throws IOException {
+        store(standby, GROUP, group());
+        followAll(main, false);
+        main.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setForce(true));
+        standby.close();
+        standby = new Site("rebuilt", new SimulatedOm(directory.resolve("rebuilt"), scm, clock), this);
+        store(standby, GROUP, group());
+
+        assertThat(followAll(standby, true).getObstacle()).contains(GROUP);
+    }
+
+    @Test
     void aGroupStaysWhileAUserOfTheSecondSiteIsItsMember() {
         store(main, GROUP, group());
         followAll(standby, false);
