@@ -26,7 +26,7 @@ class MemoryStoreContractIT {
     /** The methods of a store that ask nothing by themselves. */
     private static final Set<String> VIEWS =
             Set.of("as", "forRequest", "basedOn", "boundTo", "expectingSnapshots", "close");
-    /** The memory store has no snapshots, quotas or blocks, and refuses to rename. */
+    /** The memory store has no snapshots, quotas, blocks or sources, and refuses to rename. */
     private static final Set<String> ONLY_IN_CLUSTERS = Set.of(
             "checkEntries",
             "createBucketWithDirectories",
@@ -36,6 +36,7 @@ class MemoryStoreContractIT {
             "share",
             "snapshots",
             "changeBucket",
+            "requireLocal",
             "rename");
     /** The operations that a healthy cluster does not refuse to a gateway. */
     private static final Set<String> NEVER_REFUSED =

@@ -84,7 +84,8 @@ final class StoreArguments {
                 case 3 -> condition.setNotEtag(fits ? there.etag() : "0".repeat(32));
                 case 4 -> condition.setModifiedSeconds(fits ? there.modifiedMillis() / 1000 : 1);
                 case 5 -> condition.setSize(fits ? there.length() : 0);
-                default -> condition.setUpdateId(fits ? there.generation() : Long.MAX_VALUE);
+                // The largest number would mark an object that is still at its source.
+                default -> condition.setUpdateId(fits ? there.generation() : Long.MAX_VALUE - 1);
             }
         }
         return condition.build();
