@@ -79,10 +79,13 @@ public final class AllBucketsJob {
                 MirrorWrite.newBuilder().setLease(lease.number()).build());
         Runnable requireSameHistory = () -> requireHistory(source.state());
         SiteState state = source.state();
-        Optional<IdentitySync> identities = Optional.of(new IdentitySync(
-                        source, state.getClusterId(), requireSameHistory, copier, mirrors, pass, clock))
+        Optional<IdentitySync> identities = Optional.of(
+                        new IdentitySync(source, state, requireSameHistory, copier, mirrors, pass, clock))
                 .filter(any -> mirror.getIdentities());
         requireHistory(state);
+        if (lease.state().getKnown() == 0 && !lease.state().getAcceptsStranger()) {
+            identities.ifPresent(IdentitySync::forgetOtherSources);
+        }
         if (mirror.getWaiting()) {
             if (state.getFrozen()) {
                 throw ErrorCode.INVALID_STATE.failure(

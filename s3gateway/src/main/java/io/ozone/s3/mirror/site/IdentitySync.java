@@ -14,6 +14,7 @@ import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.MirrorFinding;
 import io.ozone.wire.om.S3Secret;
+import io.ozone.wire.om.SiteState;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -28,14 +29,14 @@ import java.util.stream.Stream;
 /**
  * Makes the identities that have come from another site equal to that site's. It leaves this cluster's own ones alone.
  *
- * @param sourceId the id of the source's cluster
+ * @param sourceState has the cluster and the history that each new mark names
  * @param requireSameHistory fails if the source has returned to a backup
  * @param copier the gateway's own client, with the lease
  * @param mirrors of the same client
  */
 record IdentitySync(
         SiteSource source,
-        String sourceId,
+        SiteState sourceState,
         Runnable requireSameHistory,
         OzoneClient copier,
         Mirrors mirrors,
@@ -43,21 +44,21 @@ record IdentitySync(
         Clock clock) {
     private static final int READINGS = 5;
 
-    /**
-     * After a switch, the identities that the other site has got from this one follow that site. Those that were
-     * exchanged only with an earlier cluster don't, since their absence there is no deletion.
-     */
-    void adoptReturning() {
+    /** An earlier cluster or history has brought these units, so their absence at this source is no deletion. */
+    void forgetOtherSources() {
         IdentityUnits local = readLocal();
-        Set<String> returning = readSource().markedFrom(mirrors.cluster().getClusterId());
-        Set<String> followed = local.markedFrom(sourceId);
         for (String unit : local.marked()) {
-            if (!followed.contains(unit) && !returning.contains(unit)) {
+            if (!local.markOf(unit).orElseThrow().getDescription().equals(IdentityUnits.originOf(sourceState))) {
                 change(ChangeIdentitiesCommand.newBuilder().addRemovedIdentities(FollowedNames.mark(unit)));
             }
         }
-        for (String unit : returning) {
-            if (!followed.contains(unit)) {
+    }
+
+    /** After a switch, the identities that the other site has got from this one follow that site. */
+    void adoptReturning() {
+        IdentityUnits local = readLocal();
+        for (String unit : readSource().markedFrom(mirrors.cluster().getClusterId())) {
+            if (local.markOf(unit).isEmpty()) {
                 change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, ""));
             }
         }
@@ -264,7 +265,7 @@ record IdentitySync(
                 .getRowBuilder()
                 .setName(unit)
                 .setId(digest)
-                .setDescription(sourceId)
+                .setDescription(IdentityUnits.originOf(sourceState))
                 .setLink(unit);
         return change;
     }

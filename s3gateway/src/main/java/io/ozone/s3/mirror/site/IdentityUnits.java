@@ -10,6 +10,7 @@ import io.ozone.wire.om.IdentityList;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.NamedIdentity;
 import io.ozone.wire.om.ReadIdentitiesQuery;
+import io.ozone.wire.om.SiteState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,9 +79,15 @@ record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, Id
                 .toList();
     }
 
+    /** What a mark says about its source. */
+    static String originOf(SiteState source) {
+        return source.getClusterId() + " " + Long.toHexString(source.getHistory());
+    }
+
+    /** From any history of that cluster. */
     Set<String> markedFrom(String clusterId) {
         return marked().stream()
-                .filter(unit -> markOf(unit).orElseThrow().getDescription().equals(clusterId))
+                .filter(unit -> markOf(unit).orElseThrow().getDescription().startsWith(clusterId + " "))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

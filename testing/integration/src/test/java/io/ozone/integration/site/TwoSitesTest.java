@@ -179,8 +179,9 @@ final class TwoSitesTest implements Site.Link {
         assertThat(main.user.isS3Secret("ann", "the-secret-of-ann")).isTrue();
     }
 
-    @Test
-    void aFailbackFromARebuiltSiteKeepsWhatThatHasNeverSeen(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void followingARebuiltSiteKeepsWhatThatHasNeverSeen(boolean reverse, @TempDir Path directory) throws IOException {
         main.user.setS3Secret("ann", "the-secret-of-ann", "");
         followAll(standby, false);
         failOver();
@@ -189,7 +190,7 @@ final class TwoSitesTest implements Site.Link {
         standby.close();
         standby = new Site("rebuilt", new SimulatedOm(directory.resolve("rebuilt"), scm, clock), this);
 
-        followAll(main, true);
+        followAll(main, reverse);
 
         assertThat(main.user.isS3Secret("ann", "the-secret-of-ann")).isTrue();
     }
