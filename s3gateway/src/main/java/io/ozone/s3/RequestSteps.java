@@ -171,7 +171,19 @@ record RequestSteps(
         }
     }
 
+    /** Forms and DeleteObjects post to their bucket. */
+    private static boolean changesObjects(Exchange exchange) {
+        Level level = exchange.target().level();
+        return exchange.api() == Api.S3
+                && (level == Level.BUCKET
+                        ? exchange.method().equals("POST")
+                        : level == Level.OBJECT && !READING.contains(exchange.method()));
+    }
+
     private void serve(Operation operation, Exchange exchange, Identity caller) throws IOException {
+        if (changesObjects(exchange)) {
+            authorizer.prepareChange(exchange.target().bucket());
+        }
         exchange.basis().checkNowAndAfterBody(() -> {
             authenticator.requireValid(caller);
             permissions.require(operation, exchange, caller);

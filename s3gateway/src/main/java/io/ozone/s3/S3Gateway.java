@@ -248,8 +248,8 @@ public final class S3Gateway implements AutoCloseable {
                 store,
                 metrics));
         if (store instanceof OzoneObjectStore cluster) {
-            cluster.readThrough(new ReadThroughBuckets(
-                    new MirrorJob.Means(cluster, encryption, clock), remoteAddresses(settings), authorizer::forget));
+            cluster.readThrough(
+                    new ReadThroughBuckets(new MirrorJob.Means(cluster, encryption, clock), remoteAddresses(settings)));
             operations.add(new ServeSite(
                     new SiteService(cluster.client(), settings.get(S3Settings.VOLUME_NAME), DataKeys.of(encryption)),
                     clock));

@@ -187,6 +187,11 @@ public final class MemoryObjectStore implements ObjectStore {
     }
 
     @Override
+    public void settleSettings(String bucket) {
+        // No bucket here has a source.
+    }
+
+    @Override
     public void requireLocal(String bucket, List<String> keysAtSource) {
         // No bucket here has a source.
     }

@@ -3,6 +3,7 @@ package io.ozone.cli.mirror;
 import com.google.common.base.Strings;
 import io.ozone.client.Mirrors;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.s3.mirror.Losses;
 import io.ozone.server.console.Ages;
 import io.ozone.wire.om.ChangeMirrorCommand;
@@ -83,17 +84,23 @@ final class PromoteCommand extends RequestCommand {
             }
         } else {
             requireNotPaused(mirrors, names);
-            requireIdentities(require(mirrors, names.getFirst()));
+            requireIdentities(mirrors, names.getFirst());
             promote(mirrors, names);
         }
     }
 
     /** They are promoted last, and a switch can't be given up once a bucket is promoted. */
-    private static void requireIdentities(Mirror mirror) {
-        if (mirror.getIdentities() && !mirror.getState().getObstacle().isEmpty()) {
-            throw ErrorCode.INVALID_STATE.failure(
-                    "Nothing was promoted, because the identities don't follow: %s",
-                    mirror.getState().getObstacle());
+    private void requireIdentities(Mirrors mirrors, String name) throws InterruptedException {
+        if (!require(mirrors, name).getIdentities()) {
+            return;
+        }
+        // Only a new pass tells, because any command of an administrator clears the last one's obstacle.
+        MirrorRequest.Builder request = MirrorRequest.newBuilder().setKind(MirrorPass.Kind.VERIFY);
+        ask(mirrors, List.of(name), request);
+        try {
+            var _ = awaitAnswer(mirrors, name, request);
+        } catch (OzoneException e) {
+            throw e.code().failure("Nothing was promoted, because the identities don't follow: %s", e.getMessage());
         }
     }
 

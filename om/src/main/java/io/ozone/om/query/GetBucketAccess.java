@@ -4,6 +4,7 @@ import io.ozone.kv.Reader;
 import io.ozone.om.state.LinkRecords;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.ReadThrough;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
 import io.ozone.wire.om.AclEntry;
@@ -43,6 +44,7 @@ public final class GetBucketAccess {
                 .setSource(BucketName.newBuilder().setVolume(volume).setBucket(bucket))
                 .setOwner(row.getOwner())
                 .setForeignIds(Versions.storesIds(row))
+                .setProvisional(Versions.storesIds(row) && followsSettings(reader, row))
                 .setVolumeOwner(around.getOwner());
         if (row.getUnified()) {
             access.setUnified(true)
@@ -59,5 +61,11 @@ public final class GetBucketAccess {
                     .ifPresent(access::addConfigurations);
         }
         return access.build();
+    }
+
+    private static boolean followsSettings(Reader reader, Bucket bucket) {
+        return bucket.getReadThrough() == 0
+                ? reader.contains(OmTables.MIRRORS, Rows.bucket(bucket.getVolume(), bucket.getName()))
+                : !ReadThrough.isSettled(reader, bucket, ReadThrough.SETTINGS);
     }
 }

@@ -20,6 +20,7 @@ import io.ozone.wire.om.RateLimit;
  * @param encryption null = new objects are encrypted only when their requests ask for it
  * @param logging null = the bucket's requests are not logged
  * @param website null = the bucket is none
+ * @param isProvisional whether a mirror's source may still replace the configurations
  */
 record BucketAccessRules(
         long id,
@@ -30,7 +31,8 @@ record BucketAccessRules(
         DefaultEncryption encryption,
         BucketConfiguration logging,
         Website website,
-        RateLimit limit) {
+        RateLimit limit,
+        boolean isProvisional) {
     static BucketAccessRules of(String bucket, BucketAccess access) {
         Owners owners = owners(access);
         PublicAccessBlock block = find(access, BucketConfigurationKind.PUBLIC_ACCESS_BLOCK)
@@ -47,7 +49,8 @@ record BucketAccessRules(
                         .orElse(null),
                 find(access, BucketConfigurationKind.LOGGING).orElse(null),
                 find(access, BucketConfigurationKind.WEBSITE).map(Website::of).orElse(null),
-                access.getLimit());
+                access.getLimit(),
+                access.getProvisional());
     }
 
     private static Owners owners(BucketAccess access) {

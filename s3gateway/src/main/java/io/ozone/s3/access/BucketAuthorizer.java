@@ -68,6 +68,24 @@ public final class BucketAuthorizer {
         rules.forget(bucket);
     }
 
+    /**
+     * Call it before a change of objects is decided. A mirror may have begun to take writes since its rules were
+     * cached, and its source's default encryption or public access block must apply to the first one.
+     */
+    public void prepareChange(String bucket) {
+        try {
+            if (rules(bucket).isProvisional()) {
+                store.settleSettings(bucket);
+                forget(bucket);
+            }
+        } catch (OzoneException e) {
+            // The operation knows which of its errors comes first.
+            if (e.code() != ErrorCode.BUCKET_NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
     /** Drops the cached rules of the request's buckets, and returns whether a name now stands for another bucket. */
     public boolean forgetReplaced(Exchange exchange) {
         boolean replaced = false;

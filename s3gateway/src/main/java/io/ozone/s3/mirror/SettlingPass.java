@@ -21,18 +21,6 @@ import software.amazon.awssdk.services.s3.S3Client;
  */
 record SettlingPass(MirrorJob.Means means, MirrorLease lease) {
     void run(S3Client s3, ExecutorService workers) throws InterruptedException {
-        try {
-            settleAll(s3, workers);
-        } catch (OzoneException e) {
-            if (e.code() == ErrorCode.INVALID_STATE) {
-                // The source may be another bucket, so nothing that this pass has found counts.
-                lease.leavePass(MirrorState.Builder::clearRunning);
-            }
-            throw e;
-        }
-    }
-
-    private void settleAll(S3Client s3, ExecutorService workers) throws InterruptedException {
         Mirror mirror = lease.mirror();
         String bucket = mirror.getBucket();
         long readThrough =

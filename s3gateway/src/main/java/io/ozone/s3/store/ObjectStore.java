@@ -76,6 +76,9 @@ public interface ObjectStore extends AutoCloseable {
      */
     void requireLocal(String bucket, List<String> keysAtSource);
 
+    /** If the bucket reads through, returns when its source's settings are copied. */
+    void settleSettings(String bucket);
+
     /**
      * The same store, whose calls fail with BUCKET_NOT_FOUND when a bucket's name stands for another bucket than the
      * one that was authorized. Cheap; do not close it.

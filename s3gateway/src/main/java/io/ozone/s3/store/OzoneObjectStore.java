@@ -418,6 +418,11 @@ public final class OzoneObjectStore implements ObjectStore {
     }
 
     @Override
+    public void settleSettings(String bucket) {
+        shared.calls.settleSettings(bucket);
+    }
+
+    @Override
     public void requireLocal(String bucket, List<String> keysAtSource) {
         if (!keysAtSource.isEmpty()) {
             shared.calls.requireLocal(Sources.GENERATION, bucket, keysAtSource.toArray(String[]::new));

@@ -5,7 +5,6 @@ import io.ozone.client.KeyInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.s3.store.Sources.Source;
-import io.ozone.wire.om.BucketConfiguration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,14 +44,7 @@ final class SettlingCalls {
         try {
             return call.get();
         } catch (OzoneException e) {
-            Sources known = sourcesAfter(e);
-            List<BucketConfiguration> decidedBy = known.rulesOfWrites(bucket);
-            known.of(bucket).ifPresent(source -> source.settle(keys.get()));
-            // The prepared call may lack the source's default encryption, or have an ACL that the source blocks.
-            if (!decidedBy.equals(known.rulesOfWrites(bucket))) {
-                throw ErrorCode.KEY_NOT_SETTLED.failure(
-                        "The settings of bucket %s were still being copied; repeat the request", bucket);
-            }
+            sourceAfter(e, bucket).ifPresent(source -> source.settle(keys.get()));
         }
         try {
             return call.get();
@@ -60,6 +52,11 @@ final class SettlingCalls {
             // The change may have been decided by the source's object, whose generation the copy does not have.
             throw e.code() == ErrorCode.ATOMIC_WRITE_CONFLICT ? stillCopied() : e;
         }
+    }
+
+    /** Finding the source settles the settings. */
+    void settleSettings(String bucket) {
+        Optional.ofNullable(sources).ifPresent(known -> known.of(bucket));
     }
 
     void changeSettings(String bucket, Runnable call) {
@@ -117,17 +114,13 @@ final class SettlingCalls {
         return ErrorCode.KEY_NOT_SETTLED.failure("The object was still being copied; repeat the request");
     }
 
-    private Optional<Source> sourceAfter(OzoneException failure, String bucket) {
-        return sourcesAfter(failure).of(bucket);
-    }
-
     /** Throws any other failure again. */
-    private Sources sourcesAfter(OzoneException failure) {
+    private Optional<Source> sourceAfter(OzoneException failure, String bucket) {
         Sources known = sources;
         if (failure.code() != ErrorCode.KEY_NOT_SETTLED || known == null) {
             throw failure;
         }
-        return known;
+        return known.of(bucket);
     }
 
     void close() {

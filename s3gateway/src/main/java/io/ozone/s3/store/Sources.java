@@ -3,7 +3,6 @@ package io.ozone.s3.store;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyPage;
 import io.ozone.client.VersionPage;
-import io.ozone.wire.om.BucketConfiguration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -16,9 +15,6 @@ public interface Sources extends AutoCloseable {
 
     /** The bucket's settings are settled afterwards. Empty = the bucket no longer reads through. */
     Optional<Source> of(String bucket);
-
-    /** The bucket's settings by which a gateway decides a write, and which the copy of the settings can add. */
-    List<BucketConfiguration> rulesOfWrites(String bucket);
 
     /** Continues the read of a source's object after its mirror has ended. It fails unless the copy is unchanged. */
     ObjectStore.Reader openCopy(KeyInfo object, long offset, long length);

@@ -15,8 +15,6 @@ import io.ozone.s3.mirror.SourceBucket;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.Sources;
 import io.ozone.server.DaemonThreads;
-import io.ozone.wire.om.BucketConfiguration;
-import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.SettledKeys;
@@ -25,10 +23,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -44,13 +40,7 @@ public final class ReadThroughBuckets implements Sources {
 
     private record Connection(Remote remote, S3Client s3) {}
 
-    private static final Set<BucketConfigurationKind> RULES_OF_WRITES = Set.of(
-            BucketConfigurationKind.ENCRYPTION,
-            BucketConfigurationKind.PUBLIC_ACCESS_BLOCK,
-            BucketConfigurationKind.OWNERSHIP_CONTROLS);
-
     private final MirrorJob.Means means;
-    private final Consumer<String> forgetRules;
     private final Mirrors mirrors;
     private final Function<Remote, S3Client> connector;
     private final RequestedCopies copies;
@@ -61,22 +51,16 @@ public final class ReadThroughBuckets implements Sources {
     /** By the remotes' names. Guarded by this. */
     private final Map<String, Connection> connections = new HashMap<>();
 
-    /** @param forgetRules drops what the gateway has cached of a bucket's settings */
-    public ReadThroughBuckets(MirrorJob.Means means, RemoteAddresses addresses, Consumer<String> forgetRules) {
+    public ReadThroughBuckets(MirrorJob.Means means, RemoteAddresses addresses) {
         this(
                 means,
                 remote -> SourceBucket.connect(remote, addresses, CONNECTIONS),
-                DaemonThreads.pool("read-through", COPY_THREADS),
-                forgetRules);
+                DaemonThreads.pool("read-through", COPY_THREADS));
     }
 
     /** @param copyThreads copy the keys that requests wait for. {@link #close} stops them */
     public ReadThroughBuckets(
-            MirrorJob.Means means,
-            Function<Remote, S3Client> connector,
-            ExecutorService copyThreads,
-            Consumer<String> forgetRules) {
-        this.forgetRules = forgetRules;
+            MirrorJob.Means means, Function<Remote, S3Client> connector, ExecutorService copyThreads) {
         this.means = means;
         this.mirrors = means.store().mirrors();
         this.connector = connector;
@@ -101,32 +85,20 @@ public final class ReadThroughBuckets implements Sources {
             return Optional.empty();
         }
         try {
-            return sources.get(number, () -> open(name, bucket.getBucket(), number))
+            return sources.get(number, () -> open(bucket.getBucket(), number))
                     .map(source -> new ReadThroughBucket(bucket.getBucket(), number, source, mirrors, copies));
         } catch (ExecutionException | UncheckedExecutionException e) {
             throw Failures.unavailable(name, e);
         }
     }
 
-    /** @param name as the request has it, which may be a link's */
-    private Optional<SourceBucket> open(String name, String bucket, long number) throws InterruptedException {
+    private Optional<SourceBucket> open(String bucket, long number) throws InterruptedException {
         Optional<Mirror> mirror = mirrors.find(bucket);
         if (mirror.isEmpty()) {
             return Optional.empty();
         }
         S3Client s3 = connect(mirrors.remote(mirror.get().getRemote()));
-        SourceBucket source = new SourceBucket(means, mirror.get(), number, s3);
-        // The settings are copied by now, and a repeated request must be decided by them.
-        forgetRules.accept(name);
-        forgetRules.accept(bucket);
-        return Optional.of(source);
-    }
-
-    @Override
-    public List<BucketConfiguration> rulesOfWrites(String bucket) {
-        return means.store().access(bucket).getConfigurationsList().stream()
-                .filter(configuration -> RULES_OF_WRITES.contains(configuration.getKind()))
-                .toList();
+        return Optional.of(new SourceBucket(means, mirror.get(), number, s3));
     }
 
     @Override

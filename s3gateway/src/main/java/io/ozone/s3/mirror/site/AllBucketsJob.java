@@ -17,6 +17,7 @@ import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorFinding;
 import io.ozone.wire.om.MirrorPass;
 import io.ozone.wire.om.MirrorPass.Kind;
+import io.ozone.wire.om.MirrorState;
 import io.ozone.wire.om.MirrorWrite;
 import io.ozone.wire.om.ReportMirrorCommand;
 import io.ozone.wire.om.SiteReply;
@@ -83,15 +84,15 @@ public final class AllBucketsJob {
                         new IdentitySync(source, state, requireSameHistory, copier, mirrors, pass, clock))
                 .filter(any -> mirror.getIdentities());
         requireHistory(state);
+        if (mirror.getWaiting() && state.getFrozen()) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "Each site waits for the other. Run 'ozone mirror promote --all --force' at the one whose keys"
+                            + " count");
+        }
         if (lease.state().getKnown() == 0 && !lease.state().getAcceptsStranger()) {
             identities.ifPresent(IdentitySync::forgetOtherSources);
         }
         if (mirror.getWaiting()) {
-            if (state.getFrozen()) {
-                throw ErrorCode.INVALID_STATE.failure(
-                        "Each site waits for the other. Run 'ozone mirror promote --all --force' at the one whose"
-                                + " keys count");
-            }
             identities.ifPresent(IdentitySync::adoptReturning);
         }
         lease.change(next -> next.setKnown(state.getHistory()));
@@ -102,9 +103,22 @@ public final class AllBucketsJob {
         requireSameHistory.run();
         follow(wanted, calls);
         if (conflict.isPresent()) {
+            lease.leavePass(this::showFindings);
             throw ErrorCode.INVALID_STATE.failure("No change of an identity arrives, because %s", conflict.get());
         }
         end();
+    }
+
+    /** For a pass that does not end, and so leaves the row as old as it is. */
+    private void showFindings(MirrorState.Builder state) {
+        MirrorPass found = pass.progress();
+        if (state.hasCopied()) {
+            state.setCopied(found.toBuilder()
+                    .setBegunMillis(state.getCopied().getBegunMillis())
+                    .setReportedMillis(state.getCopied().getReportedMillis()));
+        } else {
+            state.setRunning(found);
+        }
     }
 
     /** A source that has returned to a backup would delete newer users here, and bring revoked keys back. */
@@ -241,7 +255,7 @@ public final class AllBucketsJob {
     private void end() {
         MirrorPass done =
                 pass.progress().toBuilder().setRequest(lease.request()).build();
-        lease.leavePass(state -> state.clearObstacle().setCopied(done));
+        lease.leavePass(state -> state.clearObstacle().clearRunning().setCopied(done));
         if (lease.isAskedFor(Kind.LAST) && followed.isEmpty() && lease.mayPromote(done)) {
             lease.promote();
         } else if (done.getRequest() != 0) {

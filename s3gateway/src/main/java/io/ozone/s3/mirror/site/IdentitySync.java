@@ -48,17 +48,20 @@ record IdentitySync(
     void forgetOtherSources() {
         IdentityUnits local = readLocal();
         for (String unit : local.marked()) {
-            if (!local.markOf(unit).orElseThrow().getDescription().equals(IdentityUnits.originOf(sourceState))) {
+            if (!isOfSource(local.markOf(unit).orElseThrow())) {
                 change(ChangeIdentitiesCommand.newBuilder().addRemovedIdentities(FollowedNames.mark(unit)));
             }
         }
     }
 
-    /** After a switch, the identities that the other site has got from this one follow that site. */
+    /**
+     * After a switch, the identities that the other site has got from this one follow that site. A unit that a restore
+     * has lost gets no mark before its rows, because a mark without rows records a deletion.
+     */
     void adoptReturning() {
         IdentityUnits local = readLocal();
         for (String unit : readSource().markedFrom(mirrors.cluster().getClusterId())) {
-            if (local.markOf(unit).isEmpty()) {
+            if (local.isOwn(unit)) {
                 change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, ""));
             }
         }
@@ -165,13 +168,18 @@ record IdentitySync(
     }
 
     /** The mark is written last, so a later revision shows a change while the unit was this cluster's own. */
-    private static boolean isCurrent(String unit, IdentityUnits wanted, IdentityUnits local) {
+    private boolean isCurrent(String unit, IdentityUnits wanted, IdentityUnits local) {
         return local.markOf(unit)
+                .filter(this::isOfSource)
                 .filter(mark -> mark.getId().equals(wanted.digestOf(unit)))
                 .filter(mark ->
                         local.rowsOf(unit).values().stream().allMatch(row -> row.getRevision() <= mark.getRevision()))
                 .filter(mark -> withoutRevisions(local.rowsOf(unit)).equals(withoutRevisions(wanted.rowsOf(unit))))
                 .isPresent();
+    }
+
+    private boolean isOfSource(IdentityRow mark) {
+        return mark.getDescription().equals(IdentityUnits.originOf(sourceState));
     }
 
     private static Map<String, IdentityRow> withoutRevisions(Map<String, IdentityRow> rows) {

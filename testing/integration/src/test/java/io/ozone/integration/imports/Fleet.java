@@ -90,8 +90,7 @@ final class Fleet implements Site.Link, MemorySource.Wire, AutoCloseable {
             OzoneObjectStore store = OzoneObjectStore.over(site.copier, LocalBucket.SETTINGS);
             ObjectEncryption encryption = new ObjectEncryption(options, new KeyRing(store, clock), null);
             MirrorJob.Means means = new MirrorJob.Means(store, encryption, clock, threads);
-            store.readThrough(
-                    new ReadThroughBuckets(means, _ -> source, MoreExecutors.newDirectExecutorService(), _ -> {}));
+            store.readThrough(new ReadThroughBuckets(means, _ -> source, MoreExecutors.newDirectExecutorService()));
             idle.add(means);
         }
     }

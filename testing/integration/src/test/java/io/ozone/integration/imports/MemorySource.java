@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ozone.integration.site.Site;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +63,7 @@ final class MemorySource extends PlainStore {
                 () -> ListBucketsResponse.builder()
                         .buckets(Bucket.builder()
                                 .name(Site.BUCKET)
-                                .creationDate(Instant.ofEpochSecond(1))
+                                .creationDate(state.created)
                                 .build())
                         .build());
     }
@@ -82,6 +81,7 @@ final class MemorySource extends PlainStore {
 
     @Override
     public ListObjectsV2Response listObjectsV2(ListObjectsV2Request request) {
+        state.beforeListing.run();
         return call("ListObjects", () -> listings.objects(request));
     }
 

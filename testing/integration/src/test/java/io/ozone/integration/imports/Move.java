@@ -45,7 +45,7 @@ record Move(Fleet fleet, SourceState source, Random random, VirtualClock clock, 
 
     private void runParts(long seed) {
         IntStream.range(0, 8).forEach(_ -> source.change());
-        createMirror();
+        createMirror(fleet);
         Following following = new Following(fleet, source, random, faultRate);
         following.churn(2);
         if (seed % 3 != 0) {
@@ -76,7 +76,7 @@ record Move(Fleet fleet, SourceState source, Random random, VirtualClock clock, 
         assertThat(fleet.site.om.violations()).as("OM's rows").isEmpty();
     }
 
-    private void createMirror() {
+    static void createMirror(Fleet fleet) {
         fleet.site
                 .mirrors()
                 .setRemote(Remote.newBuilder()
@@ -93,6 +93,12 @@ record Move(Fleet fleet, SourceState source, Random random, VirtualClock clock, 
         fleet.site.mirrors().create(Site.BUCKET, create);
     }
 
+    static void switchClients(Fleet fleet) {
+        fleet.site.change(ChangeMirrorCommand.newBuilder()
+                .setReadThrough(true)
+                .setRequest(MirrorRequest.newBuilder().setKind(MirrorPass.Kind.LAST)));
+    }
+
     private Map<String, Versions> promote() {
         fleet.interference = fleet.lostCalls::deliverOne;
         for (int attempt = 0; attempt < 4 && fleet.site.findMirror().isPresent(); attempt++) {
@@ -107,9 +113,7 @@ record Move(Fleet fleet, SourceState source, Random random, VirtualClock clock, 
     private Map<String, Versions> readThrough() {
         journal.add("the bucket reads through");
         fleet.local.switchedMillis = clock.millis();
-        fleet.site.change(ChangeMirrorCommand.newBuilder()
-                .setReadThrough(true)
-                .setRequest(MirrorRequest.newBuilder().setKind(MirrorPass.Kind.LAST)));
+        switchClients(fleet);
         Clients clients = new Clients(fleet, source, random, journal);
         fleet.interference = () -> interfere(clients);
         fleet.faultRate = faultRate;

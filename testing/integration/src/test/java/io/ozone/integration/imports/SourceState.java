@@ -6,6 +6,7 @@ import io.ozone.common.time.VirtualClock;
 import io.ozone.integration.site.Journal;
 import io.ozone.wire.om.Versioning;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,8 @@ final class SourceState {
     final Set<String> refused = new TreeSet<>();
 
     Versioning versioning = Versioning.UNVERSIONED;
+    Instant created = Instant.ofEpochSecond(1);
+    Runnable beforeListing = () -> {};
     boolean isDown;
 
     private final Random random;

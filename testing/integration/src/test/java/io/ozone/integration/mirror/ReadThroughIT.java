@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.settings.Settings;
 import io.ozone.harness.Content;
 import io.ozone.harness.Invocation;
 import io.ozone.kv.Cursor;
@@ -91,8 +92,11 @@ final class ReadThroughIT {
 
     /** It runs no passes. */
     private S3Gateway startGateway() {
-        return S3Gateway.start(cluster.clientSettings()
-                .with(S3Settings.HTTP_ADDRESS, "127.0.0.1:0")
+        return startGateway(cluster.clientSettings());
+    }
+
+    private static S3Gateway startGateway(Settings settings) {
+        return S3Gateway.start(settings.with(S3Settings.HTTP_ADDRESS, "127.0.0.1:0")
                 .with(S3Settings.ADMIN_ADDRESS, "127.0.0.1:0")
                 .with(S3Settings.REMOTE_NETWORKS, "127.0.0.0/8")
                 .with(S3Settings.MIRROR_THREADS, "0"));
@@ -356,18 +360,23 @@ final class ReadThroughIT {
     }
 
     @Test
-    void theFirstWriteGetsTheSourcesDefaultEncryption() {
+    void theFirstWriteOfEachGatewayGetsTheSourcesDefaultEncryption() {
         createSource("sealed-old", false);
         followAndPause("old", "sealed-old", "sealed");
         first.putBucketEncryption(request -> request.bucket("sealed-old")
                 .serverSideEncryptionConfiguration(all ->
                         all.rules(rule -> rule.applyServerSideEncryptionByDefault(to -> to.sseAlgorithm("AES256")))));
-        switchPaused("sealed");
+        try (S3Gateway gateway = startGateway(cluster.clientSettings().with(S3Settings.ACCESS_CACHE_TIME, "10m"));
+                S3Client early = PlainClients.of(gateway.address(), USER, SECRET)) {
+            early.listObjectsV2(request -> request.bucket("sealed"));
+            switchPaused("sealed");
 
-        put("sealed", "key");
-        assertThat(second.headObject(request -> request.bucket("sealed").key("key"))
-                        .serverSideEncryptionAsString())
-                .isEqualTo("AES256");
+            for (S3Client s3 : List.of(first, early)) {
+                assertThat(s3.putObject(request -> request.bucket("sealed").key("key"), RequestBody.fromString("x"))
+                                .serverSideEncryptionAsString())
+                        .isEqualTo("AES256");
+            }
+        }
     }
 
     @ParameterizedTest
@@ -411,29 +420,6 @@ final class ReadThroughIT {
 
         await().atMost(LONGEST_WAIT)
                 .untilAsserted(() -> assertThat(mirror("status proven")).contains("it may be another one"));
-    }
-
-    @Test
-    void theLastPassBeginsAgainAfterItHasMetAnotherSource() {
-        createSource("swapped-old", false);
-        put("swapped-old", "copied");
-        followAndPause("old", "swapped-old", "swapped");
-        putInTwoParts("swapped-old", "large");
-        switchPaused("swapped");
-        mirror("resume swapped --bandwidth 100KB");
-        await().atMost(LONGEST_WAIT).until(() -> isCopying("swapped"));
-        mirror("pause swapped");
-        List.of("copied", "large")
-                .forEach(key -> first.deleteObject(
-                        request -> request.bucket("swapped-old").key(key)));
-        first.deleteBucket(request -> request.bucket("swapped-old"));
-        createSource("swapped-old", false);
-
-        mirror("resume swapped");
-
-        await().atMost(LONGEST_WAIT)
-                .untilAsserted(() -> assertThat(mirror("status swapped")).contains("it may be another one"));
-        assertThat(isCopying("swapped")).isFalse();
     }
 
     @Test

@@ -426,6 +426,8 @@ final class SecondSiteIT {
         eventually(() -> assertThat(standby.run("mirror status")).contains("both sites have their own group/staff"));
         assertThat(standby.attempt("iam user info bob").exitCode()).isNotZero();
 
+        // Each command of an administrator clears the obstacle, until the next pass finds it again.
+        standby.run("mirror resume main:*");
         assertThat(standby.attempt("mirror promote --all main").err()).contains("Nothing was promoted");
 
         standby.run("iam group delete staff");

@@ -70,6 +70,11 @@ public final class SimulatedOm implements AutoCloseable {
     private final OmService service;
 
     public SimulatedOm(Path directory, FakeScm blockSpace, VirtualClock clock) {
+        this(directory, blockSpace, clock, 0);
+    }
+
+    /** @param directory its name is the cluster's id */
+    SimulatedOm(Path directory, FakeScm blockSpace, VirtualClock clock, int restores) {
         replica = new Replica(directory);
         scm = new ScmCalls(FakeScm.CLUSTER, List.of(blockSpace.address()), FakeScm.DEADLINE);
         log = new HeldLog(replica, Runnable::run) {
@@ -98,6 +103,7 @@ public final class SimulatedOm implements AutoCloseable {
                         100,
                         Services.newBuilder()
                                 .setClusterId(directory.getFileName().toString())
+                                .setHistory(2L * restores)
                                 .setDefaultReplication(Commands.THREE)::build),
                 new BlockLocator(locations, ends),
                 new FileRecovery(log, ends, new FileLeases(Duration.ofDays(1), () -> 0, () -> 1)),

@@ -42,6 +42,7 @@ import io.ozone.wire.om.Versioning;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -64,6 +65,9 @@ final class TwoSitesTest implements Site.Link {
     private MemoryDatanode datanode;
     private Site main;
     private Site standby;
+
+    @TempDir
+    private Path restored;
 
     /** Stands between the sites. */
     private UnaryOperator<SiteRequest> link = request -> request;
@@ -128,10 +132,24 @@ final class TwoSitesTest implements Site.Link {
         standby.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setForce(true));
     }
 
+    /** The same cluster with another history. The caller repeats the changes that the backup has. */
+    private void restoreMain() {
+        main.close();
+        main = new Site("main", new SimulatedOm(restored.resolve("main"), scm, clock, 1), this);
+    }
+
     private static void store(Site site, String name, IdentityRow.Builder row) {
         ChangeIdentitiesCommand.Builder change = ChangeIdentitiesCommand.newBuilder();
         change.addIdentitiesBuilder().setName(name).setRow(row.setName(name.substring(name.indexOf('/') + 1)));
         site.user.identities().change(change.build());
+    }
+
+    private static void remove(Site site, String name) {
+        site.user
+                .identities()
+                .change(ChangeIdentitiesCommand.newBuilder()
+                        .addRemovedIdentities(name)
+                        .build());
     }
 
     private static Optional<IdentityRow> find(Site site, String name) {
@@ -215,11 +233,7 @@ final class TwoSitesTest implements Site.Link {
                 standby,
                 USER,
                 IdentityRow.newBuilder().setUser(IamUser.newBuilder().addGroups("staff")));
-        main.user
-                .identities()
-                .change(ChangeIdentitiesCommand.newBuilder()
-                        .addRemovedIdentities(GROUP)
-                        .build());
+        remove(main, GROUP);
 
         assertThat(runJob(standby, ALL).getObstacle()).contains(GROUP, USER);
         assertThat(find(standby, GROUP)).isPresent();
@@ -229,18 +243,82 @@ final class TwoSitesTest implements Site.Link {
         assertThat(find(standby, GROUP)).isEmpty();
     }
 
-    @Test
-    void aUserThatARestoreHasRevivedIsDeletedAgainByTheFailback() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aUserThatARestoreHasRevivedIsDeletedAgainByTheFailback(boolean hasTriedToSwitchBack) {
         main.user.setS3Secret("ann", "the-secret-of-ann", "");
         followAll(standby, false);
         main.user.revokeS3Secret("ann");
         runJob(standby, ALL);
         failOver();
+        restoreMain();
         main.user.setS3Secret("ann", "the-secret-of-ann", "");
-
+        link = _ -> {
+            throw ErrorCode.UNREACHABLE.failure("The link is down");
+        };
         followAll(main, true);
+        link = request -> request;
+        if (hasTriedToSwitchBack) {
+            assertThat(followAll(standby, true).getObstacle()).contains("Each site waits");
+            failOver();
+        }
+
+        runJob(main, ALL);
 
         assertThat(find(main, USER)).isEmpty();
+    }
+
+    @Test
+    void aUserThatARestoredSiteHasNotGotBackIsNoDeletion() {
+        main.user.setS3Secret("ann", "the-secret-of-ann", "");
+        followAll(standby, false);
+        failOver();
+        restoreMain();
+        store(main, GROUP, group());
+        store(standby, GROUP, group());
+        assertThat(followAll(main, true).getObstacle()).contains(GROUP);
+        main.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setForce(true));
+        remove(main, GROUP);
+
+        assertThat(followAll(standby, true).getObstacle()).isEmpty();
+
+        assertThat(standby.user.isS3Secret("ann", "the-secret-of-ann")).isTrue();
+    }
+
+    @Test
+    void anAcceptedHistoryOwnsTheUnitsThatItsRestoreHasNotChanged() {
+        store(main, GROUP, group());
+        followAll(standby, false);
+        restoreMain();
+        store(main, GROUP, group());
+        standby.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setAcceptsSource(true));
+        runJob(standby, ALL);
+        failOver();
+        assertThat(followAll(standby, false).getObstacle()).isEmpty();
+        remove(main, GROUP);
+
+        runJob(standby, ALL);
+
+        assertThat(find(standby, GROUP)).isEmpty();
+    }
+
+    @Test
+    void aConflictOfIdentitiesHidesNoFindingAboutABucket() {
+        followAll(standby, false);
+        for (Site site : List.of(main, standby)) {
+            store(site, GROUP, group());
+            site.user.createBucket(Site.VOLUME, Site.BUCKET, BucketOptions.DEFAULT);
+        }
+        long completeMillis =
+                standby.mirrors().find(ALL).orElseThrow().getState().getCopied().getBegunMillis();
+
+        MirrorState state = runJob(standby, ALL);
+
+        assertThat(state.getObstacle()).contains(GROUP);
+        assertThat(state.getCopied().getFindingsList())
+                .extracting(MirrorFinding::getKey)
+                .containsExactly(Site.BUCKET);
+        assertThat(state.getCopied().getBegunMillis()).isEqualTo(completeMillis);
     }
 
     @Test
