@@ -84,23 +84,31 @@ final class PromoteCommand extends RequestCommand {
             }
         } else {
             requireNotPaused(mirrors, names);
-            requireIdentities(mirrors, names.getFirst());
+            requireWholeSite(mirrors, names.getFirst());
             promote(mirrors, names);
         }
     }
 
-    /** They are promoted last, and a switch can't be given up once a bucket is promoted. */
-    private void requireIdentities(Mirrors mirrors, String name) throws InterruptedException {
-        if (!require(mirrors, name).getIdentities()) {
+    /** The row for all buckets is promoted last, and a switch can't be given up once a bucket is promoted. */
+    private void requireWholeSite(Mirrors mirrors, String name) throws InterruptedException {
+        if (!Selection.isOfAllBuckets(name) || !require(mirrors, name).getSite()) {
             return;
         }
         // Only a new pass tells, because any command of an administrator clears the last one's obstacle.
         MirrorRequest.Builder request = MirrorRequest.newBuilder().setKind(MirrorPass.Kind.VERIFY);
         ask(mirrors, List.of(name), request);
+        Optional<MirrorState> refused;
         try {
-            var _ = awaitAnswer(mirrors, name, request);
+            refused = awaitAnswer(mirrors, name, request).filter(state -> !isAccepted(state));
         } catch (OzoneException e) {
-            throw e.code().failure("Nothing was promoted, because the identities don't follow: %s", e.getMessage());
+            throw e.code().failure("Nothing was promoted, because %s has stopped: %s", name, e.getMessage());
+        }
+        if (refused.isPresent()) {
+            MirrorPass pass = refused.get().getAnswered();
+            throw ErrorCode.INVALID_STATE.failure(
+                    "Nothing was promoted, because these are not copied:%n%s%nCorrect them, or add --accept-losses %s",
+                    MirrorText.printable(MirrorText.findings(pass)),
+                    Losses.code(pass, refused.get().getLostSettingsList()));
         }
     }
 

@@ -110,12 +110,18 @@ public final class BucketAuthorizer {
     }
 
     /**
-     * The bucket's default encryption; null = none.
+     * The bucket's default encryption, which each write of content asks for after {@link #prepareChange}; null = none.
      *
-     * @throws OzoneException BUCKET_NOT_FOUND
+     * @throws OzoneException BUCKET_NOT_FOUND, or INVALID_BUCKET_STATE for a mirror. OM would accept the write if the
+     *     mirror were switched meanwhile
      */
     public DefaultEncryption encryption(String bucket) {
-        return rules(bucket).encryption();
+        BucketAccessRules found = rules(bucket);
+        if (found.isProvisional()) {
+            throw ErrorCode.INVALID_BUCKET_STATE.failure(
+                    "Bucket %s is a mirror, so only its source takes changes. See 'ozone mirror status'", bucket);
+        }
+        return found.encryption();
     }
 
     /** @throws OzoneException BUCKET_NOT_FOUND */

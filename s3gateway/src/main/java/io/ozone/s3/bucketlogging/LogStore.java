@@ -42,6 +42,7 @@ final class LogStore {
     boolean put(LogBatch batch) {
         String bucket = batch.logging().bucket();
         String name = batch.name(names, clock.millis());
+        authorizer.prepareChange(bucket);
         long bucketId = authorizer.bucketId(bucket);
         if (!authorizer.takesLogs(batch.source(), bucket, name)) {
             return false;

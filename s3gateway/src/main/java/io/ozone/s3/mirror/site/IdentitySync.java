@@ -60,8 +60,11 @@ record IdentitySync(
      */
     void adoptReturning() {
         IdentityUnits local = readLocal();
-        for (String unit : readSource().markedFrom(mirrors.cluster().getClusterId())) {
-            if (local.isOwn(unit)) {
+        IdentityUnits wanted = readSource();
+        for (String unit : wanted.markedFrom(mirrors.cluster().getClusterId())) {
+            boolean isLost =
+                    local.rowsOf(unit).isEmpty() && !wanted.rowsOf(unit).isEmpty();
+            if (local.markOf(unit).isEmpty() && !isLost) {
                 change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, ""));
             }
         }

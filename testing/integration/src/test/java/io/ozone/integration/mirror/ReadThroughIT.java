@@ -20,8 +20,12 @@ import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorPass;
 import io.ozone.wire.om.MirrorRequest;
 import io.ozone.wire.om.SettledKey;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -359,13 +363,42 @@ final class ReadThroughIT {
                 () -> second.getBucketLifecycleConfiguration(request -> request.bucket("aging")));
     }
 
+    private void encryptByDefault(String bucket) {
+        first.putBucketEncryption(request -> request.bucket(bucket)
+                .serverSideEncryptionConfiguration(all ->
+                        all.rules(rule -> rule.applyServerSideEncryptionByDefault(to -> to.sseAlgorithm("AES256")))));
+    }
+
+    @Test
+    void aWriteThatHasBegunBeforeTheSwitchIsRefused() throws Exception {
+        createSource("astride-old", false);
+        followAndPause("old", "astride-old", "astride");
+        encryptByDefault("astride-old");
+        first.putBucketPolicy(request -> request.bucket("astride").policy("""
+                {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*",
+                  "Action": "s3:PutObject", "Resource": "arn:aws:s3:::astride/*"}]}"""));
+        // The client sends its body only when the gateway has prepared the write.
+        HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofInputStream(() -> {
+            switchPaused("astride");
+            return new ByteArrayInputStream(new byte[1]);
+        });
+        HttpRequest put = HttpRequest.newBuilder(cluster.s3Endpoint().resolve("/astride/key"))
+                .version(HttpClient.Version.HTTP_1_1)
+                .expectContinue(true)
+                .PUT(HttpRequest.BodyPublishers.fromPublisher(body, 1))
+                .build();
+
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            assertThat(http.send(put, HttpResponse.BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(409);
+        }
+    }
+
     @Test
     void theFirstWriteOfEachGatewayGetsTheSourcesDefaultEncryption() {
         createSource("sealed-old", false);
         followAndPause("old", "sealed-old", "sealed");
-        first.putBucketEncryption(request -> request.bucket("sealed-old")
-                .serverSideEncryptionConfiguration(all ->
-                        all.rules(rule -> rule.applyServerSideEncryptionByDefault(to -> to.sseAlgorithm("AES256")))));
+        encryptByDefault("sealed-old");
         try (S3Gateway gateway = startGateway(cluster.clientSettings().with(S3Settings.ACCESS_CACHE_TIME, "10m"));
                 S3Client early = PlainClients.of(gateway.address(), USER, SECRET)) {
             early.listObjectsV2(request -> request.bucket("sealed"));

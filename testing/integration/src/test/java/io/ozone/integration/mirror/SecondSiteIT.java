@@ -434,6 +434,8 @@ final class SecondSiteIT {
         eventually(() -> standby.run("iam user info bob"));
         eventually(() -> assertThat(standby.run("mirror status main:*"))
                 .contains("short-lived: This cluster has its own bucket"));
+        assertThat(standby.attempt("mirror promote --all main").err())
+                .contains("Nothing was promoted", "short-lived: This cluster", "--accept-losses");
     }
 
     @Test

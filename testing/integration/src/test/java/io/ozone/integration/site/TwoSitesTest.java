@@ -69,6 +69,8 @@ final class TwoSitesTest implements Site.Link {
     @TempDir
     private Path restored;
 
+    private int restores;
+
     /** Stands between the sites. */
     private UnaryOperator<SiteRequest> link = request -> request;
 
@@ -135,7 +137,8 @@ final class TwoSitesTest implements Site.Link {
     /** The same cluster with another history. The caller repeats the changes that the backup has. */
     private void restoreMain() {
         main.close();
-        main = new Site("main", new SimulatedOm(restored.resolve("main"), scm, clock, 1), this);
+        Path directory = restored.resolve(++restores + "/main");
+        main = new Site("main", new SimulatedOm(directory, scm, clock, restores), this);
     }
 
     private static void store(Site site, String name, IdentityRow.Builder row) {
@@ -266,6 +269,25 @@ final class TwoSitesTest implements Site.Link {
         runJob(main, ALL);
 
         assertThat(find(main, USER)).isEmpty();
+    }
+
+    @Test
+    void theRecordOfADeletionOutlastsEachRestoreAndSwitch() {
+        main.user.setS3Secret("ann", "the-secret-of-ann", "");
+        followAll(standby, false);
+        main.user.revokeS3Secret("ann");
+        runJob(standby, ALL);
+        for (int restore = 0; restore < 2; restore++) {
+            failOver();
+            restoreMain();
+            main.user.setS3Secret("ann", "the-secret-of-ann", "");
+
+            followAll(main, true);
+
+            assertThat(find(main, USER)).isEmpty();
+            main.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setForce(true));
+            followAll(standby, true);
+        }
     }
 
     @Test
