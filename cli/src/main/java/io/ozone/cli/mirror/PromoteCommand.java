@@ -84,31 +84,47 @@ final class PromoteCommand extends RequestCommand {
             }
         } else {
             requireNotPaused(mirrors, names);
-            requireWholeSite(mirrors, names.getFirst());
-            promote(mirrors, names);
+            boolean switchesSite =
+                    selection.isAll() && require(mirrors, names.getFirst()).getSite();
+            promote(mirrors, switchesSite ? rehearse(mirrors, names.getFirst()) : names);
         }
     }
 
-    /** The row for all buckets is promoted last, and a switch can't be given up once a bucket is promoted. */
-    private void requireWholeSite(Mirrors mirrors, String name) throws InterruptedException {
-        if (!Selection.isOfAllBuckets(name) || !require(mirrors, name).getSite()) {
-            return;
-        }
-        // Only a new pass tells, because any command of an administrator clears the last one's obstacle.
-        MirrorRequest.Builder request = MirrorRequest.newBuilder().setKind(MirrorPass.Kind.VERIFY);
-        ask(mirrors, List.of(name), request);
-        Optional<MirrorState> refused;
-        try {
-            refused = awaitAnswer(mirrors, name, request).filter(state -> !isAccepted(state));
-        } catch (OzoneException e) {
-            throw e.code().failure("Nothing was promoted, because %s has stopped: %s", name, e.getMessage());
-        }
-        if (refused.isPresent()) {
-            MirrorPass pass = refused.get().getAnswered();
-            throw ErrorCode.INVALID_STATE.failure(
-                    "Nothing was promoted, because these are not copied:%n%s%nCorrect them, or add --accept-losses %s",
-                    MirrorText.printable(MirrorText.findings(pass)),
-                    Losses.code(pass, refused.get().getLostSettingsList()));
+    /**
+     * A switch can't be given up once a bucket is promoted, so no mirror is promoted before all have shown that they can
+     * be. Returns their names, with those that the first one has just created.
+     */
+    private List<String> rehearse(Mirrors mirrors, String first) throws InterruptedException {
+        requireCopies(mirrors, List.of(first));
+        List<String> names = selection.remaining(mirrors);
+        requireCopies(
+                mirrors, names.stream().filter(name -> !name.equals(first)).toList());
+        return names;
+    }
+
+    private void requireCopies(Mirrors mirrors, List<String> names) throws InterruptedException {
+        MirrorRequest.Builder request = MirrorRequest.newBuilder().setKind(MirrorPass.Kind.COPY);
+        ask(mirrors, names, request);
+        for (String name : names) {
+            Optional<MirrorState> refused;
+            try {
+                refused = awaitAnswer(mirrors, name, request).filter(state -> !isAccepted(state));
+            } catch (OzoneException e) {
+                throw e.code().failure("Nothing was promoted, because %s has stopped: %s", name, e.getMessage());
+            }
+            if (refused.isPresent()) {
+                MirrorState state = refused.get();
+                List<String> lines = new ArrayList<>(state.getLostSettingsList());
+                lines.replaceAll(setting -> "  " + setting);
+                lines.addAll(MirrorText.findings(state.getAnswered()));
+                throw ErrorCode.INVALID_STATE.failure(
+                        "Nothing was promoted, because %s has not copied these:%n%s%nCorrect them, or promote %s with"
+                                + " --accept-losses %s",
+                        name,
+                        MirrorText.printable(lines),
+                        Selection.isOfAllBuckets(name) ? "all" : "that bucket",
+                        Losses.code(state.getAnswered(), state.getLostSettingsList()));
+            }
         }
     }
 

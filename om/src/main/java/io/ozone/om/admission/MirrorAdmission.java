@@ -38,7 +38,7 @@ final class MirrorAdmission {
     private static final int LONGEST_SECRET = 1024;
     private static final int LONGEST_ROOTS = 512 << 10;
     private static final Set<MirrorPass.Kind> REQUESTS =
-            Set.of(MirrorPass.Kind.LAST, MirrorPass.Kind.VERIFY, MirrorPass.Kind.VERIFY_BYTES);
+            Set.of(MirrorPass.Kind.COPY, MirrorPass.Kind.LAST, MirrorPass.Kind.VERIFY, MirrorPass.Kind.VERIFY_BYTES);
 
     private MirrorAdmission() {}
 
@@ -157,7 +157,7 @@ final class MirrorAdmission {
         requireRate(change.getBytesPerSecond());
         require(
                 !change.hasRequest() || REQUESTS.contains(change.getRequest().getKind()),
-                "A mirror can be asked only for its promotion or its verification");
+                "A mirror can be asked only for a copy, its promotion or its verification");
         require(
                 !change.getReadThrough()
                         || (change.getRequest().getKind() == MirrorPass.Kind.LAST && !change.getForce()),

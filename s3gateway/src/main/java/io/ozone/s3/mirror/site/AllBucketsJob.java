@@ -98,7 +98,8 @@ public final class AllBucketsJob {
         lease.change(next -> next.setKnown(state.getHistory()));
         lease.report(ReportMirrorCommand.newBuilder().setEndsRound(true));
         // No trouble with a bucket may hold a revocation back, and no trouble with identities a bucket.
-        Optional<String> conflict = identities.flatMap(sync -> sync.run(lease.request() != 0));
+        boolean comparesSecrets = lease.request() != 0 && !lease.isAskedFor(Kind.COPY);
+        Optional<String> conflict = identities.flatMap(sync -> sync.run(comparesSecrets));
         Catalog wanted = Catalog.read(source::bucketsAfter, mirrors);
         requireSameHistory.run();
         follow(wanted, calls);

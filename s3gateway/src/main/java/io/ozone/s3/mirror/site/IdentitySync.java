@@ -55,17 +55,20 @@ record IdentitySync(
     }
 
     /**
-     * After a switch, the identities that the other site has got from this one follow that site. A unit that a restore
-     * has lost gets no mark before its rows, because a mark without rows records a deletion.
+     * After a switch, the identities that the other site has got from this one follow that site, and so do the records
+     * of their deletions.
      */
     void adoptReturning() {
         IdentityUnits local = readLocal();
         IdentityUnits wanted = readSource();
         for (String unit : wanted.markedFrom(mirrors.cluster().getClusterId())) {
-            boolean isLost =
-                    local.rowsOf(unit).isEmpty() && !wanted.rowsOf(unit).isEmpty();
-            if (local.markOf(unit).isEmpty() && !isLost) {
-                change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, ""));
+            long createdMillis = wanted.markOf(unit).orElseThrow().getCreatedMillis();
+            // A mark without rows records a deletion. So a unit that a restore has lost gets no mark before its rows.
+            boolean isMeant = wanted.rowsOf(unit).isEmpty()
+                    ? local.createdMillisOf(unit) <= createdMillis
+                    : !local.rowsOf(unit).isEmpty();
+            if (isMeant && local.markOf(unit).isEmpty()) {
+                change(marking(unit, createdMillis, ""));
             }
         }
     }
@@ -225,7 +228,7 @@ record IdentitySync(
     private void copy(String unit, Map<String, S3Secret> secrets, IdentityUnits wanted, IdentityUnits local) {
         Map<String, IdentityRow> rows = wanted.rowsOf(unit);
         Map<String, IdentityRow> old = local.rowsOf(unit);
-        ChangeIdentitiesCommand.Builder change = withMark(ChangeIdentitiesCommand.newBuilder(), unit, "");
+        ChangeIdentitiesCommand.Builder change = marking(unit, wanted.createdMillisOf(unit), "");
         // Someone may have created a unit of this name, or a key of its user, since the rows were read.
         change.addReadBuilder()
                 .setName(unit)
@@ -241,7 +244,7 @@ record IdentitySync(
         });
         change(change);
         secrets.forEach((name, secret) -> addKey(name, Objects.requireNonNull(rows.get(name)), secret));
-        change(withMark(ChangeIdentitiesCommand.newBuilder(), unit, wanted.digestOf(unit)));
+        change(marking(unit, wanted.createdMillisOf(unit), wanted.digestOf(unit)));
     }
 
     private static boolean isSame(S3Secret one, S3Secret other) {
@@ -268,14 +271,18 @@ record IdentitySync(
                 .addAllRemovedIdentities(local.rowsOf(unit).keySet()));
     }
 
-    /** @param digest empty = the unit is not complete yet */
-    private ChangeIdentitiesCommand.Builder withMark(
-            ChangeIdentitiesCommand.Builder change, String unit, String digest) {
+    /**
+     * @param createdMillis tells the unit from a later one of its name
+     * @param digest empty = the unit is not complete yet
+     */
+    private ChangeIdentitiesCommand.Builder marking(String unit, long createdMillis, String digest) {
+        ChangeIdentitiesCommand.Builder change = ChangeIdentitiesCommand.newBuilder();
         change.addIdentitiesBuilder()
                 .setName(FollowedNames.mark(unit))
                 .getRowBuilder()
                 .setName(unit)
                 .setId(digest)
+                .setCreatedMillis(createdMillis)
                 .setDescription(IdentityUnits.originOf(sourceState))
                 .setLink(unit);
         return change;

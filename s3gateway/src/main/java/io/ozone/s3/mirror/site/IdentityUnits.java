@@ -67,6 +67,11 @@ record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, Id
         return units.getOrDefault(unit, Map.of());
     }
 
+    /** 0 = there is no such unit. */
+    long createdMillisOf(String unit) {
+        return rowsOf(unit).getOrDefault(unit, IdentityRow.getDefaultInstance()).getCreatedMillis();
+    }
+
     Optional<IdentityRow> markOf(String unit) {
         return Optional.ofNullable(records.get(FollowedNames.mark(unit)));
     }

@@ -87,8 +87,8 @@ public final class SiteJob {
                 rights.compare();
                 finishRound();
             }
-            if (lease.isAskedFor(Kind.LAST)) {
-                promote();
+            if (lease.isAskedFor(Kind.LAST) || lease.isAskedFor(Kind.COPY)) {
+                runLastRound();
                 return;
             }
             long begunNanos = means.clock().nanos();
@@ -113,13 +113,14 @@ public final class SiteJob {
         return false;
     }
 
-    private void promote() throws InterruptedException {
+    /** A request for a copy gets the losses that a promotion would have. */
+    private void runLastRound() throws InterruptedException {
         if (!beginRound(Kind.LAST).getFrozen()) {
             lease.change(state -> state.addLostSettings(
                     "later writes: the source still takes them. 'ozone mirror create --reverse' there stops them"));
         }
         MirrorPass last = finishRound().toBuilder().setRequest(lease.request()).build();
-        if (!lease.mayPromote(last)) {
+        if (!lease.isAskedFor(Kind.LAST) || !lease.mayPromote(last)) {
             lease.change(state -> state.setAnswered(last));
             return;
         }

@@ -334,6 +334,10 @@ final class SecondSiteIT {
 
         main.run("mirror create --all standby --identities --reverse");
         assertThatThrownBy(() -> main.put("plain", "late", "")).hasMessageContaining("is a mirror");
+        main.s3.createBucket(request -> request.bucket("too-new"));
+        assertThat(standby.attempt("mirror promote --all main").err())
+                .contains("Nothing was promoted, because too-new", "the source still takes them");
+        main.run("mirror create standby/too-new --reverse");
         standby.run("mirror promote --all main");
 
         assertThat(standby.get("plain", "last")).isEqualTo("written just before the switch");

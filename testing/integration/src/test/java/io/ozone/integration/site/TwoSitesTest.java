@@ -246,16 +246,23 @@ final class TwoSitesTest implements Site.Link {
         assertThat(find(standby, GROUP)).isEmpty();
     }
 
+    private void createAnn(long createdMillis) {
+        store(
+                main,
+                USER,
+                IdentityRow.newBuilder().setUser(IamUser.getDefaultInstance()).setCreatedMillis(createdMillis));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aUserThatARestoreHasRevivedIsDeletedAgainByTheFailback(boolean hasTriedToSwitchBack) {
-        main.user.setS3Secret("ann", "the-secret-of-ann", "");
+        createAnn(1);
         followAll(standby, false);
-        main.user.revokeS3Secret("ann");
+        remove(main, USER);
         runJob(standby, ALL);
         failOver();
         restoreMain();
-        main.user.setS3Secret("ann", "the-secret-of-ann", "");
+        createAnn(1);
         link = _ -> {
             throw ErrorCode.UNREACHABLE.failure("The link is down");
         };
@@ -273,14 +280,14 @@ final class TwoSitesTest implements Site.Link {
 
     @Test
     void theRecordOfADeletionOutlastsEachRestoreAndSwitch() {
-        main.user.setS3Secret("ann", "the-secret-of-ann", "");
+        createAnn(1);
         followAll(standby, false);
-        main.user.revokeS3Secret("ann");
+        remove(main, USER);
         runJob(standby, ALL);
         for (int restore = 0; restore < 2; restore++) {
             failOver();
             restoreMain();
-            main.user.setS3Secret("ann", "the-secret-of-ann", "");
+            createAnn(1);
 
             followAll(main, true);
 
@@ -288,6 +295,20 @@ final class TwoSitesTest implements Site.Link {
             main.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setForce(true));
             followAll(standby, true);
         }
+    }
+
+    @Test
+    void theRecordOfADeletionSparesALaterUserOfTheSameName() {
+        createAnn(1);
+        followAll(standby, false);
+        remove(main, USER);
+        runJob(standby, ALL);
+        createAnn(2);
+        failOver();
+
+        followAll(main, true);
+
+        assertThat(find(main, USER)).isPresent();
     }
 
     @Test
