@@ -57,9 +57,9 @@ record CopyProof(Datanodes datanodes, Pace pace) {
         int data = layout.code().getData();
         List<List<Integer>> readings = new ArrayList<>();
         readings.add(IntStream.rangeClosed(1, data).boxed().toList());
-        // Parity is read only in place of shards that have bytes.
+        // Parity is read only in place of shards that have bytes. After a failure, a reader resumes in any stripe.
         int replaced = (int) IntStream.rangeClosed(1, layout.code().getParity())
-                .filter(index -> layout.shardLength(index) > 0)
+                .filter(index -> layout.cellLength(layout.stripes() - 1, index) > 0)
                 .count();
         for (int first = data + 1; first <= layout.indexes(); first += replaced) {
             int last = Math.min(first + replaced - 1, layout.indexes());

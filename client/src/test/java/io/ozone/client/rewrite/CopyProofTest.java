@@ -17,12 +17,15 @@ class CopyProofTest {
         assertThat(CopyProof.readings(Schemes.THREE_COPIES, 10)).containsExactly(List.of(1), List.of(2), List.of(3));
     }
 
-    /** A reader takes an empty shard before parity, so a set that lacks one would leave some parity unread. */
+    /**
+     * A reader takes an empty shard before parity, also when it resumes in the last stripe after a failure. So a set
+     * that lacks such a shard would leave some parity unread.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"xor-2-1", "rs-2-1", "rs-2-2", "rs-3-2", "rs-6-3", "rs-10-4"})
     void theReadingsOfACodeNeedEveryShard(String name) {
         Replication code = Schemes.parse(name);
-        for (long length : List.of(1L, 4096L, 4097L, 9_000L, 13_000L, 100L << 20)) {
+        for (long length : List.of(1L, 4096L, 4097L, 9_000L, 13_000L, 100L << 20, StripeLayout.stripeBytes(code.getCode()) + 1L)) {
             StripeLayout layout = new StripeLayout(code.getCode(), length);
             List<Integer> all =
                     IntStream.rangeClosed(1, layout.indexes()).boxed().toList();
@@ -33,7 +36,7 @@ class CopyProofTest {
                 assertThat(reading)
                         .doesNotHaveDuplicates()
                         .hasSize(layout.code().getData());
-                assertThat(all).allMatch(index -> reading.contains(index) || layout.shardLength(index) > 0);
+                assertThat(all).allMatch(index -> reading.contains(index) || layout.cellLength(layout.stripes() - 1, index) > 0);
             }
         }
     }
