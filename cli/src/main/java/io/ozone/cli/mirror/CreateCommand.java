@@ -104,7 +104,8 @@ final class CreateCommand extends MirrorAction {
                     : "This cluster follows all buckets of %s; 'ozone mirror status' shows the progress."
                             .formatted(all);
             if (reverse) {
-                text += " Unless %s takes the writes already, run 'ozone mirror promote' there now.".formatted(remote);
+                text += " Unless %s takes the writes already, run 'ozone mirror promote %s' there now."
+                        .formatted(remote, all.isEmpty() ? "BUCKET" : "--all REMOTE");
             }
             output().done(text, Map.of("bucket", bucket, "source", all.isEmpty() ? source : all));
         }

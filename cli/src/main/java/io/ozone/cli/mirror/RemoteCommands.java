@@ -8,9 +8,13 @@ import io.ozone.client.Mirrors;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.text.TextFile;
+import io.ozone.common.tls.Pem;
 import io.ozone.wire.om.Remote;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +72,19 @@ final class RemoteCommands {
                         + " policy MirrorSource there.")
         private boolean site;
 
+        /** The file may also have a private key, which must not leave it. */
+        private static String readCertificates(Path file) throws IOException {
+            try {
+                List<X509Certificate> found = Pem.parse(TextFile.read(file)).certificates();
+                if (found.isEmpty()) {
+                    throw ErrorCode.INVALID_ARGUMENT.failure("%s has no certificate in PEM", file);
+                }
+                return new Pem(null, found).format();
+            } catch (GeneralSecurityException e) {
+                throw ErrorCode.INVALID_ARGUMENT.failure("%s has no certificate in PEM: %s", file, e.getMessage());
+            }
+        }
+
         @Override
         void run(Mirrors mirrors) throws IOException {
             String url = endpoint.strip().toLowerCase(Locale.ROOT).replaceFirst("/$", "");
@@ -83,10 +100,7 @@ final class RemoteCommands {
                                             .strip()
                                     : Environment.readSecret("--secret-file", Path.of(secretFile)));
             if (roots.isPresent()) {
-                remote.setTrustedRoots(TextFile.read(roots.get()));
-                if (!remote.getTrustedRoots().contains("-----BEGIN CERTIFICATE-----")) {
-                    throw ErrorCode.INVALID_ARGUMENT.failure("%s has no certificate in PEM", roots.get());
-                }
+                remote.setTrustedRoots(readCertificates(roots.get()));
             }
             mirrors.setRemote(remote.build());
             output().done(

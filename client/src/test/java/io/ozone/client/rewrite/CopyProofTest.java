@@ -25,7 +25,8 @@ class CopyProofTest {
     @ValueSource(strings = {"xor-2-1", "rs-2-1", "rs-2-2", "rs-3-2", "rs-6-3", "rs-10-4"})
     void theReadingsOfACodeNeedEveryShard(String name) {
         Replication code = Schemes.parse(name);
-        for (long length : List.of(1L, 4096L, 4097L, 9_000L, 13_000L, 100L << 20, StripeLayout.stripeBytes(code.getCode()) + 1L)) {
+        for (long length :
+                List.of(1L, 4096L, 4097L, 9_000L, 13_000L, 100L << 20, StripeLayout.stripeBytes(code.getCode()) + 1L)) {
             StripeLayout layout = new StripeLayout(code.getCode(), length);
             List<Integer> all =
                     IntStream.rangeClosed(1, layout.indexes()).boxed().toList();
@@ -36,7 +37,9 @@ class CopyProofTest {
                 assertThat(reading)
                         .doesNotHaveDuplicates()
                         .hasSize(layout.code().getData());
-                assertThat(all).allMatch(index -> reading.contains(index) || layout.cellLength(layout.stripes() - 1, index) > 0);
+                assertThat(all)
+                        .allMatch(
+                                index -> reading.contains(index) || layout.cellLength(layout.stripes() - 1, index) > 0);
             }
         }
     }

@@ -25,6 +25,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -454,5 +455,19 @@ final class SecondSiteIT {
         eventually(() ->
                 assertThat(standby.attempt("iam user info bob").exitCode()).isNotZero());
         row(standby, OmTables.IDENTITIES, FollowedNames.mark("user/bob"));
+    }
+
+    @Test
+    @Order(9)
+    void aPrivateKeyBesideTheRootCertificateIsNotStored(@TempDir Path directory) throws IOException {
+        standby.run("mirror remote add keyed %s --access-key site --secret-file %s --ca-file %s"
+                .formatted(
+                        main.cluster.s3Endpoint(),
+                        Files.writeString(directory.resolve("secret"), READER_SECRET),
+                        main.cluster.directory().resolve("scm/ca/root.pem")));
+
+        assertThat(row(standby, OmTables.REMOTES, "keyed").getTrustedRoots())
+                .contains("BEGIN CERTIFICATE")
+                .doesNotContain("PRIVATE KEY");
     }
 }
