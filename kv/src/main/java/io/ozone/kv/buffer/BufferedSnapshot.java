@@ -42,6 +42,12 @@ final class BufferedSnapshot implements Snapshot {
     }
 
     @Override
+    public Snapshot withoutCaching() {
+        rocks.stopCaching(pin);
+        return this;
+    }
+
+    @Override
     @SuppressWarnings("unchecked")
     public <K, V> Optional<V> get(Table<K, V> table, K key) {
         Family family = rocks.family(table);

@@ -167,6 +167,18 @@ public final class Rocks {
         }
     }
 
+    /** Later reads with this pin add no blocks to the cache. */
+    public void stopCaching(Pin pin) {
+        int slot = enter();
+        try {
+            if (pins.contains(pin)) {
+                pin.options().setFillCache(false);
+            }
+        } finally {
+            leave(slot);
+        }
+    }
+
     /** A view of the open snapshots. */
     Set<Pin> pins() {
         return Collections.unmodifiableSet(pins);
