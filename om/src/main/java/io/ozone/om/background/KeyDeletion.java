@@ -6,6 +6,7 @@ import io.ozone.kv.Cursor;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.block.ScmCalls;
 import io.ozone.om.state.DeletionHolds;
+import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
@@ -27,10 +28,12 @@ import org.slf4j.LoggerFactory;
  * <p>A block without commit id was handed out to a session that did not use it in the end. A chunk of it may still be
  * on its way to a datanode, and would create the block again after its deletion. So it is kept for some minutes.
  *
- * <p>A run continues where the last one stopped, so the deletions of one bucket can't starve the buckets after it.
+ * <p>Backups hold the rows from some time on ({@link DeletionHolds}), and held rows can be hundreds of millions. Rows
+ * are ordered by time ({@link FreedBlocks}), so a pass over the table stops at the first held row.
  *
- * <p>Backups hold the rows from some time on ({@link DeletionHolds}). Held rows can be many, so the table is read again
- * only when that time has moved.
+ * <p>Rows from before cluster version 4 are ordered by key, so a pass must read them all. Therefore the table is read
+ * again only when the hold has moved. A run continues where the last one stopped, so the deletions of one bucket can't
+ * starve the buckets after it.
  */
 public final class KeyDeletion implements PeriodicTasks.Task {
     private static final Logger LOG = LoggerFactory.getLogger(KeyDeletion.class);
@@ -102,7 +105,7 @@ public final class KeyDeletion implements PeriodicTasks.Task {
         int chars;
         /** The last row that was read, also when it is not in the batch; null = there was none. */
         String last;
-        /** Whether the table has no row after these. A pass ends there, however fast new rows follow. */
+        /** Whether only held rows follow these, if any. A pass ends there, however fast new rows follow. */
         boolean isLast;
 
         boolean isFull() {
@@ -195,7 +198,7 @@ public final class KeyDeletion implements PeriodicTasks.Task {
         long now = millis.getAsLong();
         long lateWrites = now - unusedDelay.toMillis();
         Batch batch = new Batch();
-        try (Snapshot rows = proposals.rows();
+        try (Snapshot rows = proposals.rows().withoutCaching();
                 Cursor<String, DeletedBlocks> deleted = rows.scan(OmTables.DELETED, null, pass.last)) {
             // From the same snapshot as the rows: a hold may have begun during this pass.
             long heldFrom = DeletionHolds.heldFromMillis(rows);
@@ -207,6 +210,10 @@ public final class KeyDeletion implements PeriodicTasks.Task {
                 DeletedBlocks row = deleted.value();
                 batch.last = deleted.key();
                 if (row.getDeletedMillis() >= heldFrom) {
+                    if (FreedBlocks.isOrderedByTime(deleted.key())) {
+                        batch.isLast = true;
+                        break;
+                    }
                     continue;
                 }
                 // Newer rows could keep the pass in one bucket. Rows from a clock that was ahead need not wait.
@@ -225,7 +232,7 @@ public final class KeyDeletion implements PeriodicTasks.Task {
 
     private Waiting count() {
         Waiting left = new Waiting();
-        try (Snapshot rows = proposals.rows();
+        try (Snapshot rows = proposals.rows().withoutCaching();
                 Cursor<String, DeletedBlocks> deleted = rows.scan(OmTables.DELETED, null, null)) {
             while (left.rows < MAX_COUNTED && deleted.next()) {
                 left.add(deleted.value());

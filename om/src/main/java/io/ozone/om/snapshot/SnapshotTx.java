@@ -4,6 +4,7 @@ import io.ozone.kv.Cursor;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
 import io.ozone.om.snapshot.RowName.Indexed;
+import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.Directories;
@@ -82,7 +83,7 @@ public final class SnapshotTx implements Tx {
 
     @Override
     public <K, V> void put(Table<K, V> table, K key, V value) {
-        if (value instanceof DeletedBlocks blocks && mayShareBlocks((String) key)) {
+        if (value instanceof DeletedBlocks blocks && mayShareBlocks(FreedBlocks.withoutTime((String) key))) {
             freed.put((String) key, blocks);
             return;
         }
@@ -156,7 +157,8 @@ public final class SnapshotTx implements Tx {
             }
         });
         freed.forEach((row, blocks) -> {
-            List<Block> free = SharedBlocks.releaseLive(tx, Rows.bucketOf(row), blocks.getBlocksList());
+            String bucketRow = Rows.bucketOf(FreedBlocks.withoutTime(row));
+            List<Block> free = SharedBlocks.releaseLive(tx, bucketRow, blocks.getBlocksList());
             if (!free.isEmpty()) {
                 tx.put(
                         OmTables.DELETED,

@@ -13,7 +13,6 @@ public final class PurgeKeys {
     private PurgeKeys() {}
 
     public static OmReply apply(Tx tx, Stamp stamp, PurgeKeysCommand command) {
-
         for (String row : command.getRowsList()) {
             FreedBlocks.purge(tx, row);
         }
