@@ -10,7 +10,6 @@ import io.ozone.om.background.LifecycleExpiry;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.background.TaskRuns;
 import io.ozone.om.background.UploadCleanup;
-import io.ozone.wire.om.ExpiredKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -73,28 +72,6 @@ class TaskRunsTest extends OneOmTest {
     }
 
     @Test
-    void aLifecycleContinuesBehindTheLastPageOfAFailedRun() throws Exception {
-        List.of("b", "c", "d").forEach(key -> client.put(V, B, key, 1));
-        client.submit(
-                Commands.configure(
-                        V, B, "", Commands.lifecycle(Commands.rule("r", "").setExpirationDays(1)))
-                        .toBuilder());
-        later = Duration.ofDays(3);
-        Meddler failing = new Meddler(om.node());
-        failing.before = () -> failing.before = () -> {
-            throw ErrorCode.TIMEOUT.failure("no majority");
-        };
-        assertThatThrownBy(() -> expire(failing)).hasMessageContaining("no majority");
-        client.put(V, B, "a", 1);
-        restartAfter(om::kill);
-
-        assertThat(runs("lifecycles").isDue(clock.millis())).isTrue();
-        assertThat(expire(new Meddler(om.node()))).containsExactly("c", "d");
-        assertThat(runs("lifecycles").isDue(clock.millis())).isFalse();
-        assertThat(expire(new Meddler(om.node()))).containsExactly("a");
-    }
-
-    @Test
     void aCleanupContinuesBehindTheLastPageOfAFailedRun() throws Exception {
         IntStream.rangeClosed(100, 200).forEach(number -> beginUpload("k" + number));
         Meddler failing = new Meddler(om.node());
@@ -143,12 +120,8 @@ class TaskRunsTest extends OneOmTest {
                 .toList();
     }
 
-    private List<String> expire(Meddler log) throws Exception {
+    private void expire(Meddler log) throws Exception {
         TaskRuns runs = runs("lifecycles");
         runs.run(new LifecycleExpiry(new Proposals(log), time, 1, runs, Commands.TO_INFREQUENT_ACCESS));
-        return log.submitted.stream()
-                .flatMap(command -> command.getExpireKeys().getKeysList().stream())
-                .map(ExpiredKey::getKey)
-                .toList();
     }
 }

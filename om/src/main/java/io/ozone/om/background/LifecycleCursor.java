@@ -1,55 +1,47 @@
 package io.ozone.om.background;
 
-import io.ozone.kv.Table;
-import io.ozone.om.state.OmTables;
+import com.google.common.collect.Lists;
 import io.ozone.om.state.Rows;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the lifecycle of one bucket is carried out. The stored cursor has the row of the lifecycle, and within the
- * bucket also a table and the last row that is done.
+ * How far a run of {@link LifecycleExpiry} has come. It is stored as three texts for each unfinished bucket, followed
+ * by the last lifecycle that was begun.
+ *
+ * <p>Release 0.3 stores one of the two parts, for one bucket. It reads the first text as the lifecycle at which to
+ * continue, so the unfinished buckets are stored in the order of their rows.
+ *
+ * @param lastBegun the row of a lifecycle; null = none
  */
-final class LifecycleCursor {
-    /** In the order in which they are read. */
-    private static final List<String> TABLES =
-            List.of(OmTables.KEYS.name(), OmTables.VERSIONS.name(), OmTables.UPLOADS.name());
+@NullMarked
+record LifecycleCursor(List<Position> unfinished, @Nullable String lastBegun) {
+    /** @param row the last row of the table that is done; both are empty before the bucket's first turn */
+    record Position(String lifecycle, String table, String row) {}
 
-    private final TaskRuns runs;
-    private final String lifecycle;
-    private final String table;
-    private final String row;
-
-    LifecycleCursor(TaskRuns runs, String lifecycle) {
-        this.runs = runs;
-        this.lifecycle = lifecycle;
-        List<String> stored = runs.cursor();
-        boolean within = stored.size() == 3 && stored.get(0).equals(lifecycle);
-        table = within ? stored.get(1) : "";
-        row = within ? stored.get(2) : "";
-    }
-
-    /** The prefixes of key names that are not done in this table. All, if the rules have changed around the cursor. */
-    List<String> remaining(Table<String, ?> read, List<String> prefixes) {
-        if (TABLES.indexOf(read.name()) < TABLES.indexOf(table)) {
-            return List.of();
+    static LifecycleCursor parse(List<String> stored) {
+        List<Position> unfinished = new ArrayList<>();
+        String lastBegun = null;
+        for (List<String> texts : Lists.partition(stored, 3)) {
+            lastBegun = texts.getFirst();
+            if (texts.size() == 3) {
+                unfinished.add(new Position(lastBegun, texts.get(1), texts.get(2)));
+            }
         }
-        List<String> rest = prefixes.stream()
-                .dropWhile(prefix -> after(read, prefix) == null)
-                .toList();
-        return rest.isEmpty() ? prefixes : rest;
+        return new LifecycleCursor(unfinished, lastBegun);
     }
 
-    /** The row after which to continue below a prefix; null = at the beginning. */
-    @Nullable
-    String after(Table<String, ?> read, String prefix) {
-        return read.name().equals(table) && row.startsWith(Rows.bucketOf(lifecycle) + "/" + prefix) ? row : null;
-    }
-
-    /** @param last null after the last page of a prefix, which is cheap to read again */
-    void advance(Table<String, ?> read, @Nullable String last) throws InterruptedException {
-        if (last != null) {
-            runs.advance(List.of(lifecycle, read.name(), last));
+    List<String> toTexts() {
+        List<String> texts = new ArrayList<>();
+        unfinished.stream()
+                .sorted(Comparator.comparing(Position::lifecycle, Rows::compare))
+                .forEach(position -> texts.addAll(List.of(position.lifecycle, position.table, position.row)));
+        if (lastBegun != null) {
+            texts.add(lastBegun);
         }
+        return texts;
     }
 }

@@ -5,35 +5,22 @@ import io.ozone.common.erasure.InfrequentAccess;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.kv.Cursor;
-import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
-import io.ozone.kv.Table;
+import io.ozone.om.background.LifecycleCursor.Position;
 import io.ozone.om.rewrite.Conversion;
-import io.ozone.om.rewrite.KeyRows;
-import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.om.tree.Directories;
-import io.ozone.om.tree.Lifecycles;
-import io.ozone.om.tree.PathEntry;
-import io.ozone.om.tree.TreeReader;
-import io.ozone.om.tree.WriteTimes;
 import io.ozone.server.PeriodicTasks;
-import io.ozone.wire.om.AbortMultipartUploadCommand;
-import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
-import io.ozone.wire.om.ExpireKeysCommand;
-import io.ozone.wire.om.ExpiredKey;
-import io.ozone.wire.om.Key;
-import io.ozone.wire.om.KeyRow;
-import io.ozone.wire.om.Lifecycle;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.Upload;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * what has changed since. Where versions are kept, an expired key gets a delete marker, as from a client.
  * OM's replies to lookups and writes tell when a key will be deleted, so the gateway needs no second call for that.
  *
+ * <p>Buckets take turns of one page ({@link BucketExpiry}), so a bucket with a billion keys delays no other. The cursor
+ * is stored once a minute. The next leader reads that minute's pages again, which is harmless.
+ *
  * <p>A noncurrent version's age counts from a time stored in its row when it was put aside. Counted from the next newer
  * version, its removal would be put off each time that one is replaced. A command that removes versions for good also
  * names the key's newest version: while that one is there, nothing below it was the newest in between. The command
@@ -54,11 +44,13 @@ import org.slf4j.LoggerFactory;
  * {@link GroupTime} asks the other OMs for their time, and nothing is deleted unless a majority agrees. The cleanups of
  * write sessions and uploads do the same.
  */
+@NullMarked
 public final class LifecycleExpiry implements PeriodicTasks.Task {
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleExpiry.class);
-    private static final int PAGE_ROWS = 10_000;
-    /** The cursor advances after each full page, and after so many buckets. */
-    private static final int BUCKETS_IN_STEP = 100;
+    private static final long CURSOR_INTERVAL_MILLIS = Duration.ofMinutes(1).toMillis();
+
+    /** Limits the cursor, which has a key's name for each unfinished bucket. Later buckets wait for a free place. */
+    private static final int MOST_UNFINISHED = 100;
 
     /**
      * Errors that mean that the key, upload, lifecycle or bucket has changed since the rows were read. The next round
@@ -76,7 +68,6 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
     private final int batchSize;
     private final TaskRuns runs;
     private final Supplier<Optional<Conversion>> toInfrequentAccess;
-    private GroupTime.Round round;
 
     /** @param batchSize most keys or versions deleted by one command */
     public LifecycleExpiry(
@@ -92,57 +83,108 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         this.batchSize = batchSize;
     }
 
-    private record Place(String volume, String bucket) {}
-
-    /** @param last last row of the page; null = there are no more */
-    private record Page<T>(List<T> due, long lifecycleId, String last) {}
-
     @Override
     public void run() throws InterruptedException {
-        String first = runs.cursor().isEmpty() || !proposals.isLeader()
-                ? nextLifecycle(null)
-                : runs.cursor().get(0);
-        if (first == null) {
+        if (!proposals.isLeader() || (runs.cursor().isEmpty() && nextLifecycle(null) == null)) {
             return;
         }
-        round = time.round("Lifecycles").orElse(null);
-        if (round == null) {
-            return;
+        Optional<GroupTime.Round> round = time.round("Lifecycles");
+        if (round.isPresent()) {
+            new Run(round.get(), LifecycleCursor.parse(runs.cursor())).finish();
         }
-        long keys = 0;
-        long versions = 0;
-        long uploads = 0;
-        int buckets = 0;
-        OzoneException failure = null;
-        Supplier<Optional<Conversion>> conversion = Suppliers.memoize(this::findConversion);
-        for (String row = first; row != null; row = nextLifecycle(row)) {
-            String[] parts = row.split("/", -1);
-            Place place = new Place(parts[1], parts[2]);
-            LifecycleCursor cursor = new LifecycleCursor(runs, row);
-            try {
-                Transitions transitions = new Transitions(proposals, conversion);
-                keys += expireKeys(place, cursor, transitions);
-                versions += new VersionExpiry(proposals, place.volume, place.bucket, batchSize, transitions)
-                        .expire(round.now(), cursor);
-                uploads += abortUploads(place, cursor);
-            } catch (OzoneException e) {
-                if (!TaskRuns.isLasting(e)) {
-                    throw e;
+    }
+
+    /** One run over all buckets. */
+    private final class Run {
+        private final GroupTime.Round round;
+        private final Supplier<Optional<Conversion>> conversion = Suppliers.memoize(() -> findConversion());
+        private final BucketExpiry.Totals expired = new BucketExpiry.Totals();
+
+        /** In the order of their next turns. */
+        private final Deque<BucketExpiry> unfinished = new ArrayDeque<>();
+
+        private @Nullable String lastBegun;
+        private boolean allHaveBegun;
+        private @Nullable OzoneException failure;
+
+        Run(GroupTime.Round round, LifecycleCursor cursor) {
+            this.round = round;
+            lastBegun = cursor.lastBegun();
+            cursor.unfinished().forEach(position -> unfinished.add(bucketAt(position)));
+        }
+
+        void finish() throws InterruptedException {
+            long storedMillis = round.now();
+            for (BucketExpiry bucket = next(); bucket != null; bucket = next()) {
+                if (!proposals.isLeader()) {
+                    return;
                 }
-                // It would fail again, and no later bucket would get its turn.
-                LOG.error("The lifecycle of {} is not carried out: {}", Rows.bucketOf(row), e.getMessage());
-                failure = e;
+                takeTurn(bucket);
+                if (round.now() - storedMillis >= CURSOR_INTERVAL_MILLIS) {
+                    List<Position> positions =
+                            unfinished.stream().map(BucketExpiry::position).toList();
+                    runs.advance(new LifecycleCursor(positions, lastBegun).toTexts());
+                    storedMillis = round.now();
+                }
             }
-            if (++buckets % BUCKETS_IN_STEP == 0) {
-                runs.advance(List.of(row));
+            runs.advance(List.of());
+            if (expired.keys + expired.versions + expired.uploads > 0) {
+                LOG.info(
+                        "Lifecycles expired {} keys, {} versions and {} multipart uploads",
+                        expired.keys,
+                        expired.versions,
+                        expired.uploads);
+            }
+            if (failure != null) {
+                throw failure;
             }
         }
-        runs.advance(List.of());
-        if (keys + versions + uploads > 0) {
-            LOG.info("Lifecycles expired {} keys, {} versions and {} multipart uploads", keys, versions, uploads);
+
+        /** First turns take precedence, because most buckets need no second turn. */
+        private @Nullable BucketExpiry next() {
+            if (!allHaveBegun && unfinished.size() < MOST_UNFINISHED) {
+                String lifecycle = nextToBegin();
+                if (lifecycle != null) {
+                    lastBegun = lifecycle;
+                    return bucketAt(new Position(lifecycle, "", ""));
+                }
+                allHaveBegun = true;
+            }
+            return unfinished.poll();
         }
-        if (failure != null) {
-            throw failure;
+
+        /** The scan can't pass a damaged configuration, but the buckets before it are still finished. */
+        private @Nullable String nextToBegin() {
+            try {
+                return nextLifecycle(lastBegun);
+            } catch (OzoneException e) {
+                keepIfLasting(e);
+                return null;
+            }
+        }
+
+        private BucketExpiry bucketAt(Position position) {
+            return new BucketExpiry(proposals, position, batchSize, new Transitions(proposals, conversion), expired);
+        }
+
+        private void takeTurn(BucketExpiry bucket) throws InterruptedException {
+            try {
+                if (bucket.takeTurn(round.now())) {
+                    unfinished.add(bucket);
+                }
+            } catch (OzoneException e) {
+                keepIfLasting(e);
+                String bucketRow = Rows.bucketOf(bucket.position().lifecycle());
+                LOG.error("The lifecycle of {} is not carried out: {}", bucketRow, e.getMessage());
+            }
+        }
+
+        /** A lasting failure is thrown at the end. Otherwise every run would stop at it, before the other buckets. */
+        private void keepIfLasting(OzoneException e) {
+            if (!TaskRuns.isLasting(e)) {
+                throw e;
+            }
+            failure = e;
         }
     }
 
@@ -150,17 +192,15 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         Optional<Conversion> found = toInfrequentAccess.get();
         if (found.isEmpty()) {
             LOG.warn(
-                    "Due transitions wait for the next run: SCM does not answer, or the cluster has too few datanodes for the code in {}",
+                    "Due transitions wait for the next run: SCM does not answer, or the cluster has too few"
+                            + " datanodes for the code in {}",
                     InfrequentAccess.CODE.name());
         }
         return found;
     }
 
-    /** The row of the next lifecycle; null when there is none, or when this OM no longer leads. */
-    private String nextLifecycle(String last) {
-        if (!proposals.isLeader()) {
-            return null;
-        }
+    /** The row of the next lifecycle; null when there is none. */
+    private @Nullable String nextLifecycle(@Nullable String last) {
         try (Snapshot rows = proposals.rows();
                 Cursor<String, BucketConfiguration> found = rows.scan(OmTables.BUCKET_CONFIGURATIONS, null, last)) {
             while (found.next()) {
@@ -172,148 +212,5 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
             }
         }
         return null;
-    }
-
-    private long expireKeys(Place place, LifecycleCursor cursor, Transitions transitions) throws InterruptedException {
-        long expired = 0;
-        for (String prefix : cursor.remaining(OmTables.KEYS, prefixes(place))) {
-            String last = cursor.after(OmTables.KEYS, prefix);
-            do {
-                Page<ExpiredKey> page = due(OmTables.KEYS, place, prefix, last, (rows, rules, row, key, now) -> {
-                    Optional<ExpiredKey> due = dueKey(rows, place, rules.getLifecycle(), row, key, now);
-                    if (due.isEmpty() && transitions.concern(key)) {
-                        findTransition(rows, place, rules.getLifecycle(), row, key, now)
-                                .ifPresent(stored ->
-                                        transitions.add(place.volume, place.bucket, rules.getUpdateId(), stored, key));
-                    }
-                    return due;
-                });
-                transitions.propose();
-                if (!page.due.isEmpty()) {
-                    expire(place, page);
-                }
-                expired += page.due.size();
-                cursor.advance(OmTables.KEYS, page.last);
-                last = page.last;
-            } while (last != null && proposals.isLeader());
-        }
-        return expired;
-    }
-
-    private List<String> prefixes(Place place) {
-        try (Snapshot rows = proposals.rows()) {
-            return Lifecycles.of(rows, place.volume, place.bucket)
-                    .map(found -> Lifecycles.prefixesOfKeys(found.getLifecycle()))
-                    .orElse(List.of());
-        }
-    }
-
-    private static Optional<ExpiredKey> dueKey(
-            Reader rows, Place place, Lifecycle lifecycle, String row, Key key, long nowMillis) {
-        String name = row.substring(Rows.bucketOf(row).length() + 1);
-        return Lifecycles.expiration(lifecycle, name, key)
-                .filter(earliest -> earliest.getMillis() <= nowMillis)
-                // Only keys that may be due cost the reads of their directories.
-                .flatMap(earliest -> Lifecycles.expiration(rows, place.volume, place.bucket, name, key))
-                .filter(expiration -> expiration.getMillis() <= nowMillis)
-                .map(expiration -> ExpiredKey.newBuilder()
-                        .setKey(name)
-                        .setUpdateId(key.getUpdateId())
-                        .build());
-    }
-
-    /** The stored row of a key whose transition is due. */
-    private static Optional<KeyRow> findTransition(
-            Reader rows, Place place, Lifecycle lifecycle, String row, Key key, long nowMillis) {
-        String name = row.substring(Rows.bucketOf(row).length() + 1);
-        if (!Lifecycles.isTransitionDue(lifecycle, name, key, WriteTimes.of(key), nowMillis)) {
-            return Optional.empty();
-        }
-        Bucket bucket = Namespace.bucket(rows, place.volume, place.bucket);
-        return Lifecycles.isTransitionDue(lifecycle, name, key, WriteTimes.of(rows, bucket, name, key), nowMillis)
-                ? Optional.of(KeyRows.of(
-                        OmTables.KEYS,
-                        Directories.areIn(bucket)
-                                ? PathEntry.require(rows, bucket, name).row()
-                                : row))
-                : Optional.empty();
-    }
-
-    private void expire(Place place, Page<ExpiredKey> page) throws InterruptedException {
-        proposals.propose(
-                OmCommand.newBuilder()
-                        .setExpireKeys(ExpireKeysCommand.newBuilder()
-                                .setVolume(place.volume)
-                                .setBucket(place.bucket)
-                                .setLifecycleId(page.lifecycleId)
-                                .addAllKeys(page.due))
-                        .build(),
-                OVERTAKEN);
-    }
-
-    private long abortUploads(Place place, LifecycleCursor cursor) throws InterruptedException {
-        long aborted = 0;
-        String last = cursor.after(OmTables.UPLOADS, "");
-        do {
-            Page<String> page = due(
-                    OmTables.UPLOADS,
-                    place,
-                    "",
-                    last,
-                    (rows, rules, row, upload, now) -> dueUpload(rules.getLifecycle(), row, upload, now));
-            for (String row : page.due) {
-                abort(place, row, page.lifecycleId);
-            }
-            aborted += page.due.size();
-            cursor.advance(OmTables.UPLOADS, page.last);
-            last = page.last;
-        } while (last != null && proposals.isLeader());
-        return aborted;
-    }
-
-    private static Optional<String> dueUpload(Lifecycle lifecycle, String row, Upload upload, long nowMillis) {
-        return Lifecycles.abortion(lifecycle, Rows.keyName(row), upload)
-                .filter(abortion -> abortion.getMillis() <= nowMillis)
-                .map(abortion -> row);
-    }
-
-    /** Proposes one command per upload, because each may have ten thousand parts. */
-    private void abort(Place place, String row, long lifecycleId) throws InterruptedException {
-        proposals.propose(
-                OmCommand.newBuilder()
-                        .setAbortMultipartUpload(AbortMultipartUploadCommand.newBuilder()
-                                .setVolume(place.volume)
-                                .setBucket(place.bucket)
-                                .setKey(Rows.keyName(row))
-                                .setUploadId(Rows.uploadIdOf(row))
-                                .setLifecycleId(lifecycleId))
-                        .build(),
-                OVERTAKEN);
-    }
-
-    private interface Finding<V, T> {
-        Optional<T> due(Reader rows, BucketConfiguration rules, String row, V value, long nowMillis);
-    }
-
-    /** Reads one page of the bucket's rows in a table, below a prefix of key names. */
-    private <V, T> Page<T> due(
-            Table<String, V> table, Place place, String prefix, String after, Finding<V, T> finding) {
-        long now = round.now();
-        List<T> due = new ArrayList<>();
-        try (Snapshot rows = proposals.rows();
-                Cursor<String, V> found =
-                        new TreeReader(rows).scan(table, Rows.keysOf(place.volume, place.bucket) + prefix, after)) {
-            BucketConfiguration rules =
-                    Lifecycles.of(rows, place.volume, place.bucket).orElse(BucketConfiguration.getDefaultInstance());
-            String last = null;
-            for (int seen = 0; seen < PAGE_ROWS && due.size() < batchSize; seen++) {
-                if (!rules.hasLifecycle() || !found.next()) {
-                    return new Page<>(due, rules.getUpdateId(), null);
-                }
-                last = found.key();
-                finding.due(rows, rules, last, found.value(), now).ifPresent(due::add);
-            }
-            return new Page<>(due, rules.getUpdateId(), last);
-        }
     }
 }
