@@ -183,7 +183,7 @@ public final class Rows {
         return Integer.compare(one.length(), other.length());
     }
 
-    /** The bucket's row key in the row key of a configuration, key, version, session, upload, part or deleted row. */
+    /** The bucket's row key in the row key of a configuration, key, version, session, upload or part. */
     public static String bucketOf(String keyRow) {
         int slash = keyRow.indexOf('/', keyRow.indexOf('/', 1) + 1);
         return keyRow.substring(0, slash);

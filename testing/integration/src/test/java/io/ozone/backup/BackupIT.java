@@ -27,6 +27,7 @@ import io.ozone.om.OmRestore;
 import io.ozone.om.OmServer;
 import io.ozone.om.ReadOnlyOm;
 import io.ozone.om.state.DeletionHolds;
+import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeReader;
@@ -169,13 +170,14 @@ final class BackupIT {
     }
 
     private boolean omKeeps(String key) {
-        try (Cursor<String, ?> rows = cluster.om()
-                .node()
-                .store()
-                .reader()
-                .scan(OmTables.DELETED, Rows.key("s3v", "bucket", key + "/"), null)) {
-            return rows.next();
+        try (Cursor<String, ?> rows = cluster.om().node().store().reader().scan(OmTables.DELETED, null, null)) {
+            while (rows.next()) {
+                if (FreedBlocks.withoutTime(rows.key()).startsWith(Rows.key("s3v", "bucket", key + "/"))) {
+                    return true;
+                }
+            }
         }
+        return false;
     }
 
     private void restoreOm(long millis) throws IOException {
