@@ -91,8 +91,8 @@ final class PromoteCommand extends RequestCommand {
     }
 
     /**
-     * A switch can't be given up once a bucket is promoted, so no mirror is promoted before all have shown that they can
-     * be. Returns their names, with those that the first one has just created.
+     * A switch can't be given up once a bucket is promoted, so no mirror is promoted before all have shown that they
+     * can be. Returns their names, with those that the first one has just created.
      */
     private List<String> rehearse(Mirrors mirrors, String first) throws InterruptedException {
         requireCopies(mirrors, List.of(first));
