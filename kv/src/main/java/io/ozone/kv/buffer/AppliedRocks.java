@@ -8,6 +8,8 @@ import io.ozone.kv.rocks.Batch;
 import io.ozone.kv.rocks.Family;
 import io.ozone.kv.rocks.Pin;
 import io.ozone.kv.rocks.Rocks;
+import io.ozone.kv.rocks.RocksOpening;
+import io.ozone.kv.rocks.StoreOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,8 +27,6 @@ final class AppliedRocks {
     private final Rocks rocks;
     private final Family positions;
     private final FlushSteps steps;
-    /** Held while a batch is written, so that a checkpoint contains complete batches. */
-    private final ReentrantLock writing = new ReentrantLock();
     /** Held while RocksDB flushes its memtables. */
     private final ReentrantLock flushing = new ReentrantLock();
 
@@ -44,7 +44,11 @@ final class AppliedRocks {
 
     /** @param pin null = latest */
     Applied position(Pin pin) {
-        byte[] row = rocks.get(positions, POSITION_KEY.getBytes(StandardCharsets.UTF_8), pin);
+        return position(rocks, pin);
+    }
+
+    private static Applied position(Rocks rocks, Pin pin) {
+        byte[] row = rocks.get(rocks.family(POSITION), POSITION_KEY.getBytes(StandardCharsets.UTF_8), pin);
         return row == null ? Applied.NONE : Applied.parse(new String(row, StandardCharsets.UTF_8));
     }
 
@@ -71,14 +75,9 @@ final class AppliedRocks {
 
     /** @param batch must contain the position {@code at} */
     void write(Batch batch, Applied at) throws RocksDBException {
-        writing.lock();
-        try {
-            rocks.write(batch);
-            written = at;
-            unflushedBytes.addAndGet(batch.bytes());
-        } finally {
-            writing.unlock();
-        }
+        rocks.write(batch);
+        written = at;
+        unflushedBytes.addAndGet(batch.bytes());
     }
 
     /** Brings everything written before the call to stable storage. */
@@ -100,13 +99,14 @@ final class AppliedRocks {
         }
     }
 
-    Applied checkpoint(Path target) {
-        writing.lock();
+    /** Batches are written meanwhile, so only the copy itself can tell its position. */
+    Applied checkpoint(Path target, StoreOptions options) {
+        rocks.copyFlushed(target);
+        Rocks copy = RocksOpening.openTableOfCopy(target, POSITION, options);
         try {
-            rocks.checkpoint(target);
-            return written;
+            return position(copy, null);
         } finally {
-            writing.unlock();
+            copy.close();
         }
     }
 }

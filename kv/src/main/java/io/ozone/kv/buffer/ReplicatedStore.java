@@ -227,14 +227,15 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
     }
 
     /**
-     * Makes a copy that can be opened as a store, with hard links where the file system supports them.
+     * Makes a copy that can be opened as a store, with hard links where the file system supports them. Commits
+     * continue meanwhile.
      *
      * @param target must not exist
      * @return the position of the copy, at or after the one applied at the call
      */
     public Applied checkpoint(Path target) {
         flush();
-        return disk.checkpoint(target);
+        return disk.checkpoint(target, options.store());
     }
 
     /** A cheap estimate of a table's number of rows, without buffered ones. */

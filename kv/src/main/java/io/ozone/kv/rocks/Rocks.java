@@ -246,16 +246,27 @@ public final class Rocks {
     }
 
     public void checkpoint(Path target) {
+        if (!readOnly) {
+            try {
+                flush();
+            } catch (RocksDBException e) {
+                throw RocksErrors.of(directory, "making a checkpoint at " + target, e);
+            }
+        }
+        copyFlushed(target);
+    }
+
+    /**
+     * Makes a checkpoint with all tables as of one batch. It may lack batches after the last {@link #flush}, because
+     * RocksDB's own flush may return too early.
+     */
+    public void copyFlushed(Path target) {
         int slot = enter();
         try (Checkpoint checkpoint = Checkpoint.create(database)) {
             if (Files.exists(target)) {
                 throw ErrorCode.INVALID_ARGUMENT.failure("the target %s of a checkpoint must not exist", target);
             }
             PrivateDirectories.createMissing(target.toAbsolutePath().getParent());
-            if (!readOnly) {
-                // The checkpoint's own flush may return too early.
-                flush();
-            }
             checkpoint.createCheckpoint(target.toString());
             PrivateDirectories.tighten(target);
         } catch (RocksDBException e) {

@@ -31,6 +31,8 @@ final class RocksConfig {
     private static final int AUTOMATIC_SHARDS = -1;
     private static final double HIGH_PRIORITY_SHARE = 0.8;
     private static final long LOG_FILE_BYTES = 10L << 20;
+    /** Each checkpoint copies the manifest, which grows with each flush. By default it is rewritten at a gigabyte. */
+    private static final long MANIFEST_BYTES = 8L << 20;
 
     /** A newer RocksDB has a newer default, which a daemon that is rolled back could not read. */
     private static final int TABLE_FORMAT = 7;
@@ -69,7 +71,8 @@ final class RocksConfig {
                 .setAvoidFlushDuringShutdown(true)
                 .setAllowConcurrentMemtableWrite(concurrentWriters)
                 .setDbWriteBufferSize(4 * options.writeBufferBytes())
-                .setMaxBackgroundJobs(2)
+                .setMaxBackgroundJobs(1 + options.compactions())
+                .setMaxManifestFileSize(MANIFEST_BYTES)
                 .setMaxOpenFiles(options.maxOpenFiles())
                 .setBytesPerSync(1L << 20)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)

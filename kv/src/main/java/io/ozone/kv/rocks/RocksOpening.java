@@ -66,6 +66,17 @@ public final class RocksOpening {
         }
     }
 
+    /** Opens one table of a checkpoint for reading. It changes no file, and opens no file of another table. */
+    public static Rocks openTableOfCopy(Path directory, Table<?, ?> table, StoreOptions options) {
+        RocksOpening opening = new RocksOpening(directory, List.of(table), new RocksConfig(options, false));
+        try {
+            return opening.open(List.of(table.name(), DEFAULT_FAMILY), true);
+        } catch (RocksDBException e) {
+            Rocks.closeAll(opening.config.natives);
+            throw RocksErrors.ofOpen(directory, e);
+        }
+    }
+
     private Rocks run(boolean readOnly) {
         try {
             Set<String> onDisk = onDisk();

@@ -22,6 +22,8 @@ import io.ozone.kv.rocks.Store;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +189,46 @@ class ReplicatedStoreTest {
         assertThat(opened.applied()).isEqualTo(new Applied(1, 1));
         assertThat(keys(opened.reader(), null, null)).containsExactly("a");
         opened.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCheckpointDuringCommitsHasAllTablesAsOfItsPosition(boolean buffered) {
+        open(buffered);
+        store.abandon();
+        options = options.withLingerTime(Duration.ZERO);
+        reopen();
+        AtomicBoolean done = new AtomicBoolean();
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+            for (long index = 1; !done.get(); index++) {
+                Tx tx = store.begin();
+                tx.put(NAMES, "last", Long.toString(index));
+                if (index % 1_000 == 1) {
+                    tx.put(COUNTS, "rare", index);
+                }
+                store.commit(tx, new Applied(1, index));
+            }
+        });
+        try {
+            await().until(() -> store.applied().index() > 0);
+            for (int round = 0; round < 5; round++) {
+                long before = store.applied().index();
+                Path copy = folder.resolve("copy" + round);
+
+                long index = store.checkpoint(copy).index();
+
+                assertThat(index).isGreaterThanOrEqualTo(before);
+                assertThat(copy.resolve("LOG")).doesNotExist();
+                try (ReplicatedStore opened = ReplicatedStore.open(copy, SCHEMA, options)) {
+                    assertThat(opened.applied().index()).isEqualTo(index);
+                    assertThat(opened.reader().get(NAMES, "last")).contains(Long.toString(index));
+                    assertThat(opened.reader().get(COUNTS, "rare")).contains(index - (index - 1) % 1_000);
+                }
+            }
+        } finally {
+            done.set(true);
+            writer.join();
+        }
     }
 
     @ParameterizedTest

@@ -37,6 +37,14 @@ class StoreOptionsTest {
         assertThat(StoreOptions.forLargeStore().maxOpenFiles()).isEqualTo(Math.max(1024, Math.min(65_536, limit / 8)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 2", "8, 4", "128, 6"})
+    void theCompactionsOfALargeStoreFollowTheCores(int cores, int compactions) {
+        assertThat(StoreOptions.defaults().withCompactionsFor(cores).compactions())
+                .isEqualTo(compactions);
+        assertThat(StoreOptions.forLargeStore().compactions()).isGreaterThan(1);
+    }
+
     @Test
     void aStoreGetsItsCacheAndAFlushThreadForEachDisk(@TempDir Path directory) {
         StoreOptions options =
