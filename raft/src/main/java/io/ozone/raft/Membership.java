@@ -2,7 +2,6 @@ package io.ozone.raft;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.time.Clock;
 import io.ozone.raft.ratis.PeerAddresses;
 import io.ozone.raft.ratis.RatisErrors;
 import java.io.IOException;
@@ -25,9 +24,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
-import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.function.CheckedSupplier;
@@ -213,22 +210,7 @@ public final class Membership {
     }
 
     long snapshot() {
-        return check(this::requestSnapshot).getLogIndex();
-    }
-
-    /** Ratis does not cancel the timer of a finished request, which then fails whichever request is pending. */
-    private RaftClientReply requestSnapshot() throws IOException {
-        long start = Clock.SYSTEM.nanos();
-        while (true) {
-            try {
-                return server.snapshotManagement(SnapshotManagementRequest.newCreate(
-                        client, server.getId(), group(), calls.incrementAndGet(), TIMEOUT.toMillis()));
-            } catch (TimeoutIOException e) {
-                if (Clock.SYSTEM.nanos() - start >= TIMEOUT.toNanos()) {
-                    throw e;
-                }
-            }
-        }
+        return ((StoreStateMachine<?, ?>) division.getStateMachine()).snapshot();
     }
 
     private void change(List<RaftPeer> current, List<RaftPeer> wanted) {

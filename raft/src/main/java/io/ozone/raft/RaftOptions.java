@@ -81,8 +81,8 @@ public final class RaftOptions implements Cloneable {
     }
 
     /**
-     * @param entries entries between two snapshots; the log can be purged up to the last one
-     * @param kept entries before a snapshot that stay in the log for followers that lag
+     * @param entries commands between two snapshots; the log can be purged up to the last one
+     * @param kept fewest commands that stay in the log for followers that lag; a large store keeps more
      */
     public RaftOptions withSnapshotThreshold(long entries, long kept) {
         positive(entries);

@@ -10,6 +10,7 @@ import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.kv.Applied;
 import io.ozone.kv.buffer.ReplicatedStore;
 import io.ozone.kv.buffer.ReplicatedStoreOptions;
+import io.ozone.raft.ratis.LogPurge;
 import io.ozone.raft.ratis.MembershipFiles;
 import io.ozone.raft.ratis.PauseMonitor;
 import io.ozone.raft.snapshot.StoreSnapshots;
@@ -146,8 +147,10 @@ public final class RaftStart {
                     applied.get(),
                     node::snapshot,
                     OnDemandThread.named(options.self().id() + "-snapshot"));
-            machine.afterCommands(() -> length.applied(applied.get()));
-            machine.beforePurge(() -> replies.pins().beforePurge(division.getRaftLog(), length.snapshotTaken()));
+            LogPurge purge = new LogPurge(options.logDirectory(), replies.pins());
+            machine.afterEntry(() -> length.applied(applied.get()));
+            machine.purgeWith(
+                    (index, storeBytes) -> purge.run(division.getRaftLog(), index, length.snapshotTaken(), storeBytes));
             replies.of(division, node::confirmLeadership);
             shutdown.closeWith(node::closeServer);
             replies.staging().recover(division);

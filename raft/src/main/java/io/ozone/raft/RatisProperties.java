@@ -46,7 +46,7 @@ public final class RatisProperties {
         replication(properties);
         elections(properties, options);
         reads(properties, options);
-        snapshots(properties, options);
+        snapshots(properties);
         network(properties, options);
         return properties;
     }
@@ -139,16 +139,9 @@ public final class RatisProperties {
         return Duration.ofMillis((long) (options.electionTimeoutMin().toMillis() * (LEASE_RATIO + LEASE_MARGIN)));
     }
 
-    private static void snapshots(RaftProperties properties, RaftOptions options) {
-        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, options.snapshotThreshold());
-        // Closing the store brings it to stable storage, and a start takes a snapshot, so none is needed at the end.
-        RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
-        RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(properties, false);
-        RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);
-        // A dead follower must not make the log grow. When the entries that it lacks are purged, it gets a snapshot.
-        RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, options.keptEntries());
+    /** Ratis takes no snapshot and purges nothing by itself: see {@link StoreStateMachine#snapshot}. */
+    private static void snapshots(RaftProperties properties) {
+        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     }
 

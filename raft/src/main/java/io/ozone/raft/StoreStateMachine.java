@@ -1,6 +1,8 @@
 package io.ozone.raft;
 
 import com.google.protobuf.MessageLite;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
@@ -46,15 +48,17 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.function.CheckedBiConsumer;
 
 /**
  * Connects a {@link Replica} to Ratis as a state machine.
  *
  * <p><b>Threads.</b> {@link #startTransaction} runs on the submitting thread, one call at a time (see {@link
- * RaftNode}), before the entry gets its index. {@link #applyTransaction}, {@link #notifyTermIndexUpdated}, {@link
- * #takeSnapshot} and {@link #reinitialize} run on Ratis' updater thread in log order, and only they change the store.
+ * RaftNode}), before the entry gets its index. {@link #applyTransaction}, {@link #notifyTermIndexUpdated} and
+ * {@link #reinitialize} run on Ratis' updater thread in log order, and only they change the store.
  * {@link #pause} comes from the network while the updater may still apply entries. It only syncs the snapshot that
- * will follow; the old store stays in use until {@link #reinitialize} replaces it.
+ * will follow; the old store stays in use until {@link #reinitialize} replaces it. {@link #snapshot} runs on other
+ * threads.
  *
  * <p><b>Failure.</b> An exception from the replica stops it: no further entry is applied ({@link
  * ShutdownState#halted}), and the node closes. The exception is not thrown to Ratis. When Ratis' updater fails while
@@ -70,10 +74,14 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     private final StoredMembership membership;
     private final SilentPeers silentPeers = new SilentPeers();
     private final CacheEviction eviction = new CacheEviction();
+    /** Keeps the store from being replaced or closed during a snapshot. Ratis closes the log after the store. */
+    private final Object storeFiles = new Object();
+
     private volatile boolean refusedToLead;
+    private volatile boolean closed;
     private volatile LogMarker marker;
-    private volatile Runnable beforePurge = () -> {};
-    private volatile Runnable afterCommands = () -> {};
+    private volatile CheckedBiConsumer<Long, Long, IOException> purge = (index, storeBytes) -> {};
+    private volatile Runnable afterEntry = () -> {};
     private volatile Path directory;
     private volatile LifeCycle.State lifeCycleState = LifeCycle.State.NEW;
     /** Ratis' updater, once a stopped replica has not installed a snapshot. */
@@ -172,7 +180,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
             return CompletableFuture.failedFuture(e);
         }
         setLastAppliedTermIndex(TermIndex.valueOf(at.term(), at.index()));
-        afterCommands.run();
+        afterEntry.run();
         return CompletableFuture.completedFuture(new ReplyMessage(replies));
     }
 
@@ -220,24 +228,41 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
             return;
         }
         setLastAppliedTermIndex(TermIndex.valueOf(at.term(), at.index()));
+        afterEntry.run();
     }
 
-    @Override
-    public long takeSnapshot() throws IOException {
-        if (shutdown.halted()) {
-            throw new IOException("this replica has stopped");
+    /**
+     * Takes a checkpoint and purges the log, while entries are applied. Ratis' own {@link #takeSnapshot} is not used,
+     * because it runs on the updater, where each flush and each deleted file would delay all commands.
+     *
+     * @return the checkpoint's index; -1 = the store is empty
+     */
+    long snapshot() {
+        synchronized (storeFiles) {
+            if (shutdown.halted() || closed) {
+                throw ErrorCode.NOT_READY.failure("peer %s has stopped, and takes no snapshot", getId());
+            }
+            try {
+                long index = snapshots.take(replica.store()).index();
+                snapshots.cleanupOldSnapshots(null);
+                purge.accept(index, snapshots.tableBytes());
+                return index;
+            } catch (IOException e) {
+                throw new OzoneException(
+                        ErrorCode.IO_ERROR,
+                        "the snapshot of peer %s has failed: %s".formatted(getId(), IoReason.of(e)),
+                        e);
+            }
         }
-        long index = snapshots.take(replica.store()).index();
-        beforePurge.run();
-        return index;
     }
 
-    void afterCommands(Runnable action) {
-        afterCommands = action;
+    void afterEntry(Runnable action) {
+        afterEntry = action;
     }
 
-    void beforePurge(Runnable action) {
-        beforePurge = action;
+    /** @param action gets the index of a new checkpoint and the size of the store */
+    void purgeWith(CheckedBiConsumer<Long, Long, IOException> action) {
+        purge = action;
     }
 
     @Override
@@ -275,7 +300,9 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
 
         try {
             if (!shutdown.halted()) {
-                replica.use(snapshots.installReceived(replica.store()));
+                synchronized (storeFiles) {
+                    replica.use(snapshots.installReceived(replica.store()));
+                }
                 showApplied();
             }
         } catch (IOException | RuntimeException e) {
@@ -382,14 +409,17 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
      */
     @Override
     public void close() {
+        closed = true;
         lifeCycleState = LifeCycle.State.CLOSED;
         leaderEvents.lost();
         shutdown.closedByRatis(directory);
         try {
-            if (shutdown.killed()) {
-                replica.store().abandon();
-            } else {
-                replica.store().close();
+            synchronized (storeFiles) {
+                if (shutdown.killed()) {
+                    replica.store().abandon();
+                } else {
+                    replica.store().close();
+                }
             }
         } finally {
             shutdown.storeClosed();

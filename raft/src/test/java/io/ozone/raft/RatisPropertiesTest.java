@@ -11,7 +11,6 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
-import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.apache.ratis.server.RaftServerConfigKeys.Write;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
@@ -27,12 +26,10 @@ class RatisPropertiesTest {
     @Test
     void theStorageOfTheLogIsAsTheOptionsSay() {
         RaftProperties properties = RatisProperties.of(
-                OPTIONS.withSegmentBytes(3 << 20).withPreallocatedBytes(1 << 20).withSnapshotThreshold(70, 30));
+                OPTIONS.withSegmentBytes(3 << 20).withPreallocatedBytes(1 << 20));
         assertThat(RaftServerConfigKeys.storageDir(properties)).containsExactly(new File("/data/raft"));
         assertThat(Log.segmentSizeMax(properties).getSize()).isEqualTo(3 << 20);
         assertThat(Log.preallocatedSize(properties).getSize()).isEqualTo(1 << 20);
-        assertThat(Snapshot.autoTriggerThreshold(properties)).isEqualTo(70);
-        assertThat(Log.purgePreservationLogNum(properties)).isEqualTo(30);
     }
 
     @Test

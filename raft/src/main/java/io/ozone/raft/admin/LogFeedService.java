@@ -110,11 +110,10 @@ public final class LogFeedService extends LogFeedImplBase {
 
     private NewCheckpoint take() {
         long beforeMillis = node.appliedMillis();
-        long applied = node.store().applied().index();
         node.snapshot();
         Checkpoint checkpoint = (Checkpoint) node.division().getStateMachine().getLatestSnapshot();
-        if (checkpoint == null || checkpoint.getIndex() < applied) {
-            throw ErrorCode.NOT_READY.failure("An earlier checkpoint was still being taken; ask again");
+        if (checkpoint == null) {
+            throw ErrorCode.NOT_READY.failure("The store has no entry yet; ask again");
         }
         try {
             return NewCheckpoint.newBuilder()

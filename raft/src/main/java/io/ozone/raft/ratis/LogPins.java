@@ -2,7 +2,6 @@ package io.ozone.raft.ratis;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,15 +23,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogPins {
     private static final Logger LOG = LoggerFactory.getLogger(LogPins.class);
-    private static final Field KEPT = RatisInternals.field("server.raftlog.RaftLogBase", "purgePreservation");
     private static final long SILENCE_MILLIS = 60_000;
     /** Ratis keeps 150 bytes of heap for each entry on disk. */
-    private static final long MOST_ENTRIES = Runtime.getRuntime().maxMemory() / 4 / 150;
+    static final long MOST_ENTRIES = Runtime.getRuntime().maxMemory() / 4 / 150;
 
     private final BooleanSupplier hasSpace;
     private final Map<RaftPeerId, Pin> pins = new ConcurrentHashMap<>();
 
-    private record Pin(FollowerInfo follower, long snapshotIndex) {}
+    private record Pin(FollowerInfo follower, long index) {}
 
     public LogPins(BooleanSupplier hasSpace) {
         this.hasSpace = hasSpace;
@@ -51,29 +48,31 @@ public final class LogPins {
         }
     }
 
-    public void pin(FollowerInfo follower, long snapshotIndex) {
-        pins.put(follower.getId(), new Pin(follower, snapshotIndex));
+    /** @param index the last entry that the follower has, or will have with its snapshot */
+    public void pin(FollowerInfo follower, long index) {
+        pins.put(follower.getId(), new Pin(follower, index));
     }
 
     /**
-     * Called by Ratis' updater at a snapshot. The same thread then purges the log.
+     * The first entry that a pinned follower needs; {@code next} if none needs any.
      *
+     * @param next the index after the log's end
      * @param keptEntries what the log keeps without pins
      */
-    public void beforePurge(RaftLog log, long keptEntries) {
-        long next = log.getNextIndex();
-        long kept = keptEntries;
+    long firstNeeded(long next, long keptEntries) {
+        long first = next;
         for (Pin pin : List.copyOf(pins.values())) {
             FollowerInfo follower = pin.follower();
-            long lag = next - Math.max(pin.snapshotIndex(), follower.getMatchIndex());
+            // The leader must name the follower's last entry to send the next one.
+            long last = Math.max(pin.index(), follower.getMatchIndex());
+            long lag = next - last;
             if (follower.getLastRpcResponseTime().elapsedTimeMs() > SILENCE_MILLIS) {
                 continue;
             }
-            if (follower.getMatchIndex() > pin.snapshotIndex() && lag <= keptEntries / 2 + 1) {
+            if (follower.getMatchIndex() > pin.index() && lag <= keptEntries / 2 + 1) {
                 pins.remove(follower.getId(), pin);
             } else if (lag < MOST_ENTRIES && hasSpace.getAsBoolean()) {
-                // Twice, because Ratis counts from the end of the log, which moves.
-                kept = Math.max(kept, Math.min(MOST_ENTRIES, 2 * lag));
+                first = Math.min(first, last);
             } else {
                 LOG.warn(
                         "Peer {} lags by {} entries, which this leader can't keep, and will need another snapshot. If this"
@@ -82,6 +81,6 @@ public final class LogPins {
                         lag);
             }
         }
-        RatisInternals.write(KEPT, log, kept);
+        return first;
     }
 }

@@ -66,6 +66,13 @@ public final class Checkpoint implements SnapshotInfo {
         return directory;
     }
 
+    long tableBytes() {
+        return files.stream()
+                .filter(file -> TableFiles.isTable(file.getPath()))
+                .mapToLong(FileInfo::getFileSize)
+                .sum();
+    }
+
     boolean readWithin(long spanNanos) {
         Long read = lastReadNanos;
         return read != null && nanos.getAsLong() - read < spanNanos;

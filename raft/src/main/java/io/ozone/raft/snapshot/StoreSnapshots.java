@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
  *   db.old              the store that an installation replaced, until the new one has opened
  * </pre>
  *
- * <p>Ratis uses one index from here, {@link #getLatestSnapshot}: after a start it replays its log from there, and it
- * purges its log up to there. So every start takes a checkpoint at the position of the opened store, and every
+ * <p>Ratis uses one index from here, {@link #getLatestSnapshot}: after a start it replays its log from there, and the
+ * log is purged up to there. So every start takes a checkpoint at the position of the opened store, and every
  * snapshot takes one. Its files exist when a peer needs them, and its position is on stable storage. Rejected:
  * reporting the store's durable position and making the copy when a peer needs it. Ratis reads the position first and
  * the files later.
@@ -52,8 +52,8 @@ import org.slf4j.LoggerFactory;
  * <p>Installation: verify the received files, open them in place as a store and check its position. Then
  * rename {@code db → db.old} and {@code db.checkpoints/t_i → db}, open the store, and delete {@code db.old}. After a
  * crash at any step, {@link #open} finds {@code db} (old or new), or between the renames only {@code db.old}, which
- * it renames back. It then installs a received snapshot that is ahead of the store. Only Ratis' updater thread and
- * {@link #open} install; transfers read checkpoints on other threads.
+ * it renames back. It then installs a received snapshot that is ahead of the store. The caller takes, installs and
+ * deletes snapshots one at a time; transfers read checkpoints on other threads.
  */
 public final class StoreSnapshots implements StateMachineStorage {
     private static final Logger log = LoggerFactory.getLogger(StoreSnapshots.class);
@@ -199,7 +199,7 @@ public final class StoreSnapshots implements StateMachineStorage {
     }
 
     /**
-     * Brings the store to stable storage and makes a checkpoint of it.
+     * Brings the store to stable storage and makes a checkpoint of it. Entries may be applied meanwhile.
      *
      * @return its position; index -1 = empty
      */
@@ -207,17 +207,17 @@ public final class StoreSnapshots implements StateMachineStorage {
         if (store.applied().index() < 0) {
             return Applied.NONE;
         }
+        Checkpoint known = latest;
+        if (known != null && known.getIndex() == store.applied().index()) {
+            return new Applied(known.getTerm(), known.getIndex());
+        }
         Path fresh = checkpoints.resolve("new");
         try {
             PrivateDirectories.create(checkpoints);
             StoreFiles.delete(fresh);
             Applied position = store.checkpoint(fresh);
             Path target = checkpoints.resolve(Checkpoint.name(position));
-            if (Files.exists(target)) {
-                StoreFiles.delete(fresh);
-            } else {
-                StoreFiles.rename(fresh, target);
-            }
+            StoreFiles.rename(fresh, target);
             publish(Checkpoint.at(target, clock::nanos));
             return position;
         } catch (RuntimeException e) {
@@ -227,10 +227,16 @@ public final class StoreSnapshots implements StateMachineStorage {
 
     private void publish(Checkpoint checkpoint) {
         Checkpoint before = latest;
-        if (before != null && !before.directory().equals(checkpoint.directory())) {
+        if (before != null) {
             superseded.add(before);
         }
         latest = checkpoint;
+    }
+
+    /** The size of the store's table files at the latest checkpoint. */
+    public long tableBytes() {
+        Checkpoint known = latest;
+        return known == null ? 0 : known.tableBytes();
     }
 
     @Override

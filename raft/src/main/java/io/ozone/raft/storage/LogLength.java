@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the thresholds for snapshots and purges count commands. Ratis counts entries, so batches would make the log up
- * to 64 times as long. Only the thread that applies entries uses this class.
+ * Begins snapshots, and says how many entries a purge keeps. Both limits count commands, because batches would make a
+ * log that counts entries up to 64 times as long. Thread-safe.
  */
 @NullMarked
 public final class LogLength {
@@ -27,10 +27,11 @@ public final class LogLength {
 
     private Position last;
     private Position atSnapshot;
+    private boolean isSnapshotBegun;
 
     public record Position(long index, long number) {}
 
-    /** @param snapshot takes one, which needs the thread that applies entries */
+    /** @param snapshot takes one, on the given thread */
     public LogLength(long threshold, long keptCommands, Position start, Runnable snapshot, Executor thread) {
         this.threshold = threshold;
         this.keptCommands = keptCommands;
@@ -41,7 +42,7 @@ public final class LogLength {
         indexByNumber.put(start.number(), start.index());
     }
 
-    public void applied(Position now) {
+    public synchronized void applied(Position now) {
         last = now;
         if (now.number() - indexByNumber.lastKey() > keptCommands / MARKS) {
             indexByNumber.put(now.number(), now.index());
@@ -50,14 +51,15 @@ public final class LogLength {
                 indexByNumber.headMap(first).clear();
             }
         }
-        if (now.number() - atSnapshot.number() >= threshold && now.index() - atSnapshot.index() < threshold) {
+        if (now.number() - atSnapshot.number() >= threshold && !isSnapshotBegun) {
             atSnapshot = now;
+            isSnapshotBegun = true;
             thread.execute(this::takeSnapshot);
         }
     }
 
     /** Called at each snapshot. Returns the number of entries to keep. */
-    public long snapshotTaken() {
+    public synchronized long snapshotTaken() {
         atSnapshot = last;
         Map.Entry<Long, Long> first = indexByNumber.floorEntry(last.number() - keptCommands);
         return first == null ? keptCommands : Math.min(keptCommands, last.index() - first.getValue());
@@ -68,6 +70,10 @@ public final class LogLength {
             snapshot.run();
         } catch (RuntimeException e) {
             LOG.warn("No snapshot was taken, so the log grows until the next one: {}", e.getMessage());
+        } finally {
+            synchronized (this) {
+                isSnapshotBegun = false;
+            }
         }
     }
 }

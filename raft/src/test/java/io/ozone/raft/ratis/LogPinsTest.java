@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.reflect.Constructor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.server.raftlog.memory.MemoryRaftLog;
 import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.Test;
 
@@ -28,26 +25,11 @@ class LogPinsTest {
     void aPinKeepsNoEntriesWhileTheDiskHasNoSpace() throws Exception {
         AtomicBoolean hasSpace = new AtomicBoolean(true);
         LogPins pins = new LogPins(hasSpace::get);
-        try (MemoryRaftLog log = new MemoryRaftLog(leader, () -> -1, new RaftProperties())) {
-            log.open(-1, entry -> {});
-            for (long index = 0; index < ENTRIES; index++) {
-                log.appendEntry(LogEntryProto.newBuilder()
-                                .setTerm(1)
-                                .setIndex(index)
-                                .build())
-                        .join();
-            }
-            pins.pin(follower(), SNAPSHOT_INDEX);
-            assertThat(keptByNextPurge(pins, log)).isGreaterThanOrEqualTo(ENTRIES - SNAPSHOT_INDEX);
+        pins.pin(follower(), SNAPSHOT_INDEX);
 
-            hasSpace.set(false);
-            assertThat(keptByNextPurge(pins, log)).isEqualTo(KEPT_ENTRIES);
-        }
-    }
-
-    private static long keptByNextPurge(LogPins pins, MemoryRaftLog log) {
-        pins.beforePurge(log, KEPT_ENTRIES);
-        return (Long) RatisInternals.read(RatisInternals.field("server.raftlog.RaftLogBase", "purgePreservation"), log);
+        assertThat(pins.firstNeeded(ENTRIES, KEPT_ENTRIES)).isEqualTo(SNAPSHOT_INDEX);
+        hasSpace.set(false);
+        assertThat(pins.firstNeeded(ENTRIES, KEPT_ENTRIES)).isEqualTo(ENTRIES);
     }
 
     /** Creates Ratis' own record of a follower that has just answered. */
