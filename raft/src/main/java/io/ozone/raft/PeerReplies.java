@@ -3,8 +3,8 @@ package io.ozone.raft;
 import io.ozone.raft.ratis.DurableReplies;
 import io.ozone.raft.ratis.FollowerAppends;
 import io.ozone.raft.ratis.LogPins;
+import io.ozone.raft.snapshot.Holdings;
 import io.ozone.raft.snapshot.SnapshotTransfers;
-import io.ozone.raft.snapshot.TableFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.Method;
@@ -92,8 +92,8 @@ final class PeerReplies extends DurableReplies {
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         if (arguments != null) {
             requireOwn(arguments[0]);
-            if (arguments[0] instanceof ReadIndexRequestProto request && TableFiles.isQuestion(request)) {
-                return CompletableFuture.completedFuture(TableFiles.answer(snapshots.offer(division)));
+            if (arguments[0] instanceof ReadIndexRequestProto request && Holdings.isQuestion(request)) {
+                return CompletableFuture.completedFuture(snapshots.offer(division).toAnswer());
             }
         }
         if (method.getName().equals("readIndexAsync") && division.getInfo().isLeader()) {

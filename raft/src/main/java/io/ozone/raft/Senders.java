@@ -2,9 +2,8 @@ package io.ozone.raft;
 
 import com.google.common.collect.Iterables;
 import io.ozone.raft.lane.EntryLane;
-import io.ozone.raft.lane.LaneAppender;
 import io.ozone.raft.ratis.LogPins;
-import io.ozone.raft.snapshot.SnapshotRequests;
+import io.ozone.raft.snapshot.SnapshotAppender;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -94,7 +93,7 @@ final class Senders {
     /** Ratis' appender, with this peer's address in each request. */
     LogAppender appender(
             RaftServer.Division division, LeaderState leader, FollowerInfo follower, LogPins pins, EntryLane lane) {
-        return new LaneAppender(division, leader, follower, lane) {
+        return new SnapshotAppender(division, leader, follower, lane, pins) {
             @Override
             protected AppendEntriesRequestProto addressed(AppendEntriesRequestProto request) {
                 return request.toBuilder()
@@ -104,12 +103,8 @@ final class Senders {
 
             @Override
             public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
-                pins.pin(follower, snapshot.getIndex());
-                Set<String> offered = SnapshotRequests.ask(division, follower.getId());
-                Iterable<InstallSnapshotRequestProto> requests = () ->
-                        new SnapshotRequests(snapshot, offered, files -> super.newInstallSnapshotRequests(id, files));
                 return Iterables.transform(
-                        requests,
+                        super.newInstallSnapshotRequests(id, snapshot),
                         request -> request.toBuilder()
                                 .setServerRequest(withAddress(request.getServerRequest()))
                                 .build());

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
+import io.ozone.raft.snapshot.Holdings;
 import io.ozone.raft.snapshot.OfferedFiles;
-import io.ozone.raft.snapshot.SnapshotRequests;
 import io.ozone.raft.snapshot.TableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,9 +30,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Counts what a leader sends to a follower that needs a snapshot. Ratis' hook for tests sees each request. */
 @Tag("slow")
+@ResourceLock("RaftServerImpl.installSnapshot")
 class LaggingFollowerTest {
     private static final String HOOK = "RaftServerImpl.installSnapshot";
 
@@ -118,8 +120,8 @@ class LaggingFollowerTest {
     @Test
     void offeredFilesAreDroppedWhenTheMemberFollowsTheLog() {
         catchUp(() -> {});
-        assertThat(SnapshotRequests.ask(group.leader().division(), RaftPeerId.valueOf(follower)))
-                .isNotEmpty();
+        assertThat(Holdings.ask(group.leader().division(), RaftPeerId.valueOf(follower)))
+                .hasValueSatisfying(has -> assertThat(has.fingerprints()).isNotEmpty());
         group.ask("add n 1");
         Path offered = root.resolve(follower).resolve("db.receiving").resolve(OfferedFiles.DIRECTORY);
         await().atMost(TestGroup.TIMEOUT).until(() -> Files.notExists(offered));

@@ -9,6 +9,7 @@ import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
+import io.ozone.raft.ratis.StagedChange;
 import io.ozone.wire.raft.AddPeerRequest;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupRequest;
@@ -170,8 +171,8 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     private void change(StreamObserver<GroupStatus> observer, Runnable work) {
         Context call = Context.current();
         try {
-            if (addition.isAbandoned()) {
-                // Ratis has no other way to cancel a change of members.
+            if (addition.staysAbandonedAfter(() -> StagedChange.cancel(node.division()))) {
+                // Ratis has no other way to cancel a change of members that is in the log.
                 LOG.warn("Peer {} steps down to end the addition of a peer that no longer asks for it", self.id());
                 node.membership().stepDown();
             }

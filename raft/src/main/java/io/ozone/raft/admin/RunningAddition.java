@@ -3,6 +3,7 @@ package io.ozone.raft.admin;
 import io.ozone.common.time.Clock;
 import io.ozone.raft.Peer;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,19 @@ final class RunningAddition {
         withdrawn |= added != null && added.id().equals(peerId);
     }
 
-    synchronized boolean isAbandoned() {
-        return added != null && (withdrawn || clock.nanos() - askedNanos > TIMEOUT.toNanos());
+    /**
+     * Cancels the addition if its peer no longer asks for it.
+     *
+     * @param cancel returns whether it has succeeded
+     * @return whether such an addition still runs
+     */
+    synchronized boolean staysAbandonedAfter(BooleanSupplier cancel) {
+        if (added == null || !(withdrawn || clock.nanos() - askedNanos > TIMEOUT.toNanos())) {
+            return false;
+        }
+        if (cancel.getAsBoolean()) {
+            added = null;
+        }
+        return added != null;
     }
 }

@@ -20,6 +20,14 @@ public final class RatisInternals {
         }
     }
 
+    static Class<?> type(String type) {
+        try {
+            return Class.forName("org.apache.ratis." + type);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("This version of Ratis has no class " + type, e);
+        }
+    }
+
     public static Method method(String type, String name, Class<?>... parameters) {
         try {
             Method method = Class.forName("org.apache.ratis." + type).getDeclaredMethod(name, parameters);

@@ -41,11 +41,7 @@ public final class OfferedFiles {
         Path offered = receiving.resolve(DIRECTORY);
         PrivateDirectories.create(offered);
         List<Path> files = new ArrayList<>(installed);
-        for (Path transfer : StoreFiles.children(receiving)) {
-            for (Path checkpoint : StoreFiles.children(transfer)) {
-                files.addAll(StoreFiles.children(checkpoint));
-            }
-        }
+        files.addAll(ofTransfers(receiving));
         for (Path file : files) {
             try {
                 if (TableFiles.isTable(file)) {
@@ -59,6 +55,28 @@ public final class OfferedFiles {
                 .map(file -> file.getFileName().toString())
                 .filter(fingerprint -> !refused.contains(fingerprint))
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Keeps only the table files that an earlier process has received. Their stored digests prove nothing, because a
+     * power failure may have damaged the files since. So each file is read before it is used.
+     */
+    static void recover(Path receiving) throws IOException {
+        for (Path file : ofTransfers(receiving)) {
+            if (!TableFiles.isTable(file)) {
+                StoreFiles.delete(file);
+            }
+        }
+    }
+
+    private static List<Path> ofTransfers(Path receiving) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path transfer : StoreFiles.children(receiving)) {
+            for (Path checkpoint : StoreFiles.children(transfer)) {
+                files.addAll(StoreFiles.children(checkpoint));
+            }
+        }
+        return files;
     }
 
     private void add(Path offered, Path file) throws IOException {

@@ -11,23 +11,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The requests of one snapshot: references to the {@link TableFiles} that the follower has, then the other files. */
 public final class SnapshotRequests implements Iterator<InstallSnapshotRequestProto> {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequests.class);
-
     private final SnapshotInfo snapshot;
     private final Queue<Path> references = new ArrayDeque<>();
     private final PeekingIterator<InstallSnapshotRequestProto> missing;
@@ -55,25 +47,6 @@ public final class SnapshotRequests implements Iterator<InstallSnapshotRequestPr
         // A store also has files that are not tables, so Ratis' last request ends the snapshot.
         missing = Iterators.peekingIterator(ratis.apply(new FileListSnapshotInfo(others, snapshot.getTermIndex()))
                 .iterator());
-    }
-
-    /** A late answer fails the transfer, which Ratis begins again. Sending all would discard what the follower has. */
-    public static Set<String> ask(RaftServer.Division leader, RaftPeerId follower) {
-        try {
-            return TableFiles.fingerprintsIn(leader.getRaftServer()
-                    .getServerRpc()
-                    .async()
-                    .readIndexAsync(TableFiles.question(leader, follower))
-                    .get());
-        } catch (IOException | ExecutionException e) {
-            if (Status.fromThrowable(e).getCode() == Status.Code.DEADLINE_EXCEEDED) {
-                throw new IllegalStateException("peer " + follower + " has not said yet which files it has", e);
-            }
-            LOG.debug("Peer {} does not say which files it has", follower, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return Set.of();
     }
 
     @Override

@@ -4,13 +4,18 @@ import io.ozone.kv.Applied;
 import io.ozone.raft.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.slf4j.Logger;
@@ -22,21 +27,38 @@ import org.slf4j.LoggerFactory;
  */
 public final class SnapshotTransfers {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTransfers.class);
+    /** An earlier process may have left files, but the log is not open yet. */
+    private static final long NOT_READ = Long.MAX_VALUE;
 
     private final OfferedFiles offered = new OfferedFiles();
     private String current = "";
-    /** The log's end when a leader last asked or sent; -1 = no files of a transfer are left. */
-    private volatile long logEnd = -1;
+    /** The last entry of the snapshot that was received last, which may not be installed yet. */
+    private TermIndex lastReceived;
+    /** The log's end when a leader last asked or sent, or at the start; -1 = no files of a transfer are left. */
+    private volatile long logEnd = NOT_READ;
 
-    /** The fingerprints of the {@link TableFiles} that the next snapshot need not bring. */
-    public synchronized Set<String> offer(RaftServer.Division member) throws IOException {
+    public synchronized Holdings offer(RaftServer.Division member) throws IOException {
         logEnd = member.getRaftLog().getNextIndex();
         SnapshotInfo installed = member.getStateMachine().getLatestSnapshot();
-        return offered.collect(
-                receiving(member),
-                installed == null
-                        ? List.of()
-                        : installed.getFiles().stream().map(FileInfo::getPath).toList());
+        List<Path> files = installed == null
+                ? List.of()
+                : installed.getFiles().stream().map(FileInfo::getPath).toList();
+        return new Holdings(offered.collect(receiving(member), files), lastCommitted(member, installed));
+    }
+
+    /** Null for a peer that knows no members, because its rows may be of another group. */
+    private TermIndex lastCommitted(RaftServer.Division member, SnapshotInfo installed) {
+        if (member.getRaftConf().getAllPeers().isEmpty()) {
+            return null;
+        }
+        RaftLog log = member.getRaftLog();
+        return Stream.of(
+                        log.getTermIndex(log.getLastCommittedIndex()),
+                        installed == null ? null : installed.getTermIndex(),
+                        lastReceived)
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingLong(TermIndex::getIndex))
+                .orElse(null);
     }
 
     public synchronized InstallSnapshotReplyProto receive(
@@ -51,7 +73,11 @@ public final class SnapshotTransfers {
         if (chunk.getFileChunksCount() == 0 || chunk.getFileChunks(0).getOffset() != TableFiles.REFERENCE) {
             // References come first, so the other offered files are not needed.
             StoreFiles.delete(receiving(member).resolve(OfferedFiles.DIRECTORY));
-            return member.getRaftServer().installSnapshot(request);
+            InstallSnapshotReplyProto reply = member.getRaftServer().installSnapshot(request);
+            if (chunk.getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {
+                lastReceived = TermIndex.valueOf(chunk.getTermIndex());
+            }
+            return reply;
         }
         Applied position =
                 new Applied(chunk.getTermIndex().getTerm(), chunk.getTermIndex().getIndex());
@@ -68,6 +94,11 @@ public final class SnapshotTransfers {
 
     /** Deletes what transfers have left, when the member follows the log again. It can be as large as the store. */
     public void dropIfOvertaken(RaftServer.Division member) {
+        if (logEnd == NOT_READ) {
+            synchronized (this) {
+                logEnd = Math.min(logEnd, member.getRaftLog().getNextIndex());
+            }
+        }
         if (isOvertaken(member)) {
             synchronized (this) {
                 try {
@@ -79,7 +110,7 @@ public final class SnapshotTransfers {
                         }
                     }
                 } catch (IOException e) {
-                    LOG.warn("The files of a broken snapshot stay until the next start", e);
+                    LOG.warn("The files of a broken snapshot stay until the next transfer or start", e);
                 }
             }
         }

@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
  *   db                  the store
  *   db.checkpoints/t_i  copies (hard links) as of entry i of term t, for sending to other peers;
  *                       with an i after the store's own position: a received snapshot that is not installed yet
- *   db.receiving/       the snapshot being received; Ratis renames it to db.checkpoints when it is complete
+ *   db.receiving/       the snapshot being received; Ratis renames it to db.checkpoints when it is complete.
+ *                       Its table files outlast a restart, for the next transfer
  *   db.old              the store that an installation replaced, until the new one has opened
  * </pre>
  *
@@ -99,7 +100,7 @@ public final class StoreSnapshots implements StateMachineStorage {
     /** Opens the store, after finishing an installation that a crash interrupted. */
     public ReplicatedStore open() throws IOException {
         PrivateDirectories.createMissing(directory.getParent());
-        StoreFiles.delete(receiving);
+        OfferedFiles.recover(receiving);
 
         for (Path path : StoreFiles.children(directory.getParent())) {
             if (path.getFileName().toString().startsWith(checkpoints.getFileName() + ".tmp")) {

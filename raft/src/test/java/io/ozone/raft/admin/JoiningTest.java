@@ -528,8 +528,9 @@ class JoiningTest {
 
     /** It can't take entries before it has left the group, and that request must not wait for the addition. */
     @Test
-    void aPeerThatIsRestartedWhileItIsAddedJoins() throws Exception {
+    void aPeerThatIsRestartedWhileItIsAddedJoinsWithoutAnElection() throws Exception {
         RaftNode<StringValue, StringValue> restarted = beginAdditionThatWaits();
+        long term = group.leader().term();
 
         Joining joining = Joining.begin(restarted, group.raftDirectory("p2"), calls(CLUSTER, "p2"), false);
         joinings.add(joining);
@@ -537,20 +538,21 @@ class JoiningTest {
         awaitMember(joining);
         assertThat(group.leader().peers()).hasSize(2);
         assertThat(group.ask("put a 2")).isEqualTo("2");
+        assertThat(group.leader().term())
+                .as("another leader would have other table files")
+                .isEqualTo(term);
     }
 
     @Test
     void theAdditionOfAPeerThatNoLongerAsksGivesWayToAnotherChange() throws Exception {
         beginAdditionThatWaits();
-        long term = group.leader().term();
         clocks.get("p1").nanos += RunningAddition.TIMEOUT.toNanos() + 1;
 
         CompletableFuture<GroupStatus> answer = new CompletableFuture<>();
         services.get("p1")
                 .removePeer(RemovePeerRequest.newBuilder().setPeerId("p3").build(), completing(answer));
 
-        await().atMost(TestGroup.TIMEOUT)
-                .until(() -> answer.isDone() && group.leader().term() > term);
+        await().atMost(TestGroup.TIMEOUT).until(answer::isDone);
         assertThat(group.leader().peers()).hasSize(1);
     }
 
