@@ -4,25 +4,33 @@ import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
 import io.ozone.raft.storage.StoreFiles;
+import io.ozone.server.DurableFiles;
 import io.ozone.wire.raft.CommittedEntry;
 import io.ozone.wire.raft.Updates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.LongSummaryStatistics;
 
 /**
  * Log entries that wait on disk while a checkpoint is fetched, and until they are applied. A large checkpoint takes
- * longer than a busy OM keeps its log, so without them each checkpoint would end in the next gap.
+ * longer than a busy OM keeps its log, so without them each checkpoint would end in the next gap. They
+ * outlast a restart of Recon for the same reason.
  */
 final class Backlog {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final int FILES_PER_FLUSH = 64;
 
     private final Path directory;
     private final OmFeed feed;
     private final Clock clock;
     private Applied last;
     private long fetchedNanos;
+    /** The files from {@code oldest} to {@code head} are applied, and those from there to {@code tail} wait. */
+    private long oldest;
+
     private long head;
     private long tail;
 
@@ -34,10 +42,29 @@ final class Backlog {
 
     /** Drops what waits, and goes on after this entry. */
     void restart(Applied after) throws IOException {
+        oldest = tail;
         head = tail;
         last = after;
         fetchedNanos = clock.nanos();
         StoreFiles.delete(directory);
+    }
+
+    /** Continues with the files of an earlier process. */
+    void resume() throws IOException {
+        LongSummaryStatistics numbers = StoreFiles.children(directory).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .summaryStatistics();
+        if (numbers.getCount() == 0) {
+            restart(Applied.NONE);
+            return;
+        }
+        oldest = numbers.getMin();
+        head = oldest;
+        tail = numbers.getMax() + 1;
+        last = lastOf(read(tail - 1));
+        fetchedNanos = clock.nanos();
     }
 
     boolean isEmpty() {
@@ -50,9 +77,9 @@ final class Backlog {
             Updates updates = feed.after(last);
             if (updates.getEntriesCount() > 0) {
                 PrivateDirectories.create(directory);
-                Files.write(file(tail++), updates.toByteArray());
-                CommittedEntry entry = updates.getEntries(updates.getEntriesCount() - 1);
-                last = new Applied(entry.getTerm(), entry.getIndex());
+                DurableFiles.replace(file(tail), updates.toByteArray());
+                tail++;
+                last = lastOf(updates);
             }
             if (updates.getEntriesCount() == 0 || last.index() >= updates.getAppliedIndex()) {
                 fetchedNanos = clock.nanos();
@@ -61,11 +88,39 @@ final class Backlog {
         }
     }
 
-    Updates take() throws IOException {
-        Path file = file(head++);
-        Updates updates = Updates.parseFrom(Files.readAllBytes(file));
-        Files.delete(file);
+    /** The entries of the next file that follow {@code applied}. Drops all files if they leave a gap. */
+    List<CommittedEntry> take(Applied applied) throws IOException {
+        List<CommittedEntry> entries = read(head++).getEntriesList().stream()
+                .filter(entry -> entry.getIndex() > applied.index())
+                .toList();
+        if (!entries.isEmpty() && entries.getFirst().getIndex() != applied.index() + 1) {
+            restart(Applied.NONE);
+            return List.of();
+        }
+        return entries;
+    }
+
+    /** @param flush brings the entries that were taken to stable storage; until then, a restart needs their files */
+    void dropTaken(Runnable flush) throws IOException {
+        if (isEmpty() || head - oldest >= FILES_PER_FLUSH) {
+            flush.run();
+            while (oldest < head) {
+                Files.delete(file(oldest++));
+            }
+        }
+    }
+
+    private Updates read(long number) throws IOException {
+        Updates updates = Updates.parseFrom(Files.readAllBytes(file(number)));
+        if (updates.getEntriesCount() == 0) {
+            throw new IOException(file(number) + " has no entries");
+        }
         return updates;
+    }
+
+    private static Applied lastOf(Updates updates) {
+        CommittedEntry entry = updates.getEntriesList().getLast();
+        return new Applied(entry.getTerm(), entry.getIndex());
     }
 
     private Path file(long number) {

@@ -8,6 +8,7 @@ import io.ozone.kv.Applied;
 import io.ozone.kv.Snapshot;
 import io.ozone.kv.buffer.ReplicatedStore;
 import io.ozone.kv.buffer.ReplicatedStoreOptions;
+import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.om.command.OmStateMachine;
 import io.ozone.raft.state.Replica;
 import io.ozone.raft.storage.StoreFiles;
@@ -20,8 +21,10 @@ import io.ozone.wire.raft.CheckpointFiles;
 import io.ozone.wire.raft.CommittedEntry;
 import io.ozone.wire.raft.Updates;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -47,8 +50,11 @@ public final class NamespaceCopy implements AutoCloseable {
     private static final Duration IDLE_AFTER = Duration.ofSeconds(30);
 
     private final Path directory;
-    /** A checkpoint that is being fetched, and a store that is being deleted. */
     private final Path scratch;
+    /** A checkpoint that is being fetched. */
+    private final Path received;
+    /** A store that is being deleted. */
+    private final Path discarded;
 
     private final OmFeed feed;
     private final WriteLoad load;
@@ -76,6 +82,8 @@ public final class NamespaceCopy implements AutoCloseable {
     public NamespaceCopy(Path home, OmFeed feed, WriteLoad load, Clock clock) {
         this.directory = home.resolve("om-copy.db");
         this.scratch = home.resolve("om-copy.tmp");
+        this.received = scratch.resolve("new");
+        this.discarded = scratch.resolve("old");
         this.feed = feed;
         this.load = load;
         this.clock = clock;
@@ -125,8 +133,7 @@ public final class NamespaceCopy implements AutoCloseable {
         }
         try {
             if (store == null) {
-                StoreFiles.delete(scratch);
-                backlog.restart(Applied.NONE);
+                recover();
                 open();
             }
             boolean behind = follow();
@@ -141,8 +148,18 @@ public final class NamespaceCopy implements AutoCloseable {
         return false;
     }
 
+    private void recover() throws IOException {
+        StoreFiles.delete(discarded);
+        if (Files.exists(received)) {
+            // These entries follow that checkpoint, and may be of another history than the store.
+            backlog.restart(Applied.NONE);
+        } else {
+            backlog.resume();
+        }
+    }
+
     private void open() {
-        store = ReplicatedStore.open(directory, replica.schema(), ReplicatedStoreOptions.writeThrough());
+        store = ReplicatedStore.open(directory, replica.schema(), ReplicatedStoreOptions.writeThrough().withStore(StoreOptions.forLargeStore()));
         replica.use(new SummingStore(store));
         status = new Status(replica.store().applied().index(), replica.lastTimeMillis(), status.obstacle);
     }
@@ -150,7 +167,8 @@ public final class NamespaceCopy implements AutoCloseable {
     private boolean follow() throws IOException, OmFeed.UnavailableException {
         if (!backlog.isEmpty()) {
             backlog.extend();
-            apply(backlog.take());
+            apply(backlog.take(replica.store().applied()));
+            backlog.dropTaken(store::flush);
             status = new Status(replica.store().applied().index(), replica.lastTimeMillis(), "");
             return true;
         }
@@ -160,15 +178,17 @@ public final class NamespaceCopy implements AutoCloseable {
             replace(feed.after(Applied.NONE));
             return true;
         }
-        apply(updates);
+        // An interrupted download is of no use when the log continues the copy, as a new leader's may.
+        dropDownload();
+        apply(updates.getEntriesList());
         long index = replica.store().applied().index();
         boolean behind = index < updates.getAppliedIndex();
         status = new Status(index, behind ? Math.max(status.asOfMillis, replica.lastTimeMillis()) : askedMillis, "");
         return behind && updates.getEntriesCount() > 0;
     }
 
-    private void apply(Updates updates) {
-        for (CommittedEntry entry : updates.getEntriesList()) {
+    private void apply(List<CommittedEntry> entries) {
+        for (CommittedEntry entry : entries) {
             replica.apply(entry).forEach(command -> load.add(entry.getTimeMillis(), command));
             busyNanos = clock.nanos();
         }
@@ -190,19 +210,23 @@ public final class NamespaceCopy implements AutoCloseable {
         CheckpointFiles checkpoint = start.getCheckpoint();
         LOG.info(
                 "OM's log does not continue entry {}; starting from its entry {}", status.index, checkpoint.getIndex());
-        Path received = scratch.resolve("new");
         backlog.restart(new Applied(checkpoint.getTerm(), checkpoint.getIndex()));
         try {
-            CheckpointDownload.run(feed, checkpoint, received, backlog, this::report);
-            discard();
-            StoreFiles.rename(received, directory);
+            new CheckpointDownload(feed, checkpoint, received, backlog, this::report).run();
         } catch (OmFeed.UnavailableException e) {
             backlog.restart(Applied.NONE);
             throw e;
-        } finally {
-            StoreFiles.delete(scratch);
         }
+        discard();
+        StoreFiles.rename(received, directory);
+        StoreFiles.delete(scratch);
         open();
+    }
+
+    /** The backlog is deleted first, because {@link #recover} would take it for that of the store. */
+    private void dropDownload() throws IOException {
+        backlog.restart(Applied.NONE);
+        StoreFiles.delete(scratch);
     }
 
     /** A full disk or a failed write leaves the files right. Anything else may come from wrong rows. */
@@ -214,12 +238,13 @@ public final class NamespaceCopy implements AutoCloseable {
         boolean ofDisk = failure instanceof IOException
                 || (failure instanceof OzoneException error
                         && (error.code() == ErrorCode.DISK_OUT_OF_SPACE || error.code() == ErrorCode.IO_ERROR));
-        if (!ofDisk) {
-            try {
+        try {
+            dropDownload();
+            if (!ofDisk) {
                 discard();
-            } catch (IOException e) {
-                LOG.error("{} can't be deleted", directory, e);
             }
+        } catch (IOException e) {
+            LOG.error("The files in {} can't be deleted", directory.getParent(), e);
         }
     }
 
@@ -227,7 +252,7 @@ public final class NamespaceCopy implements AutoCloseable {
     private void discard() throws IOException {
         abandon();
         PrivateDirectories.create(scratch);
-        StoreFiles.rename(directory, scratch.resolve("old"));
+        StoreFiles.rename(directory, discarded);
     }
 
     private void abandon() {
