@@ -125,9 +125,11 @@ class RebuildTest {
         add();
         group.kill(wiped);
         group.leader().removePeer(wiped);
-        changeLeader();
         group.ask("put later 1");
-        group.leader().snapshot();
+        group.awaitSameRows();
+        // The peer's last entry is in the open segment, which stays.
+        group.nodes().forEach(RaftNode::snapshot);
+        changeLeader();
         received.clear();
 
         group.start(wiped, List.of());
