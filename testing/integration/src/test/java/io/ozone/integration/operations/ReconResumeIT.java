@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 final class ReconResumeIT {
     private static final int KEYS = 100;
-    private static final FileTime MARK = FileTime.fromMillis(0);
+    private static final FileTime MARK = FileTime.fromMillis(1_000_000);
 
     private static EmbeddedCluster cluster;
     private static OzoneClient client;
