@@ -93,7 +93,8 @@ final class PeerReplies extends DurableReplies {
         if (arguments != null) {
             requireOwn(arguments[0]);
             if (arguments[0] instanceof ReadIndexRequestProto request && Holdings.isQuestion(request)) {
-                return CompletableFuture.completedFuture(snapshots.offer(division).toAnswer());
+                return CompletableFuture.completedFuture(
+                        snapshots.offer(division).toAnswer());
             }
         }
         if (method.getName().equals("readIndexAsync") && division.getInfo().isLeader()) {

@@ -56,8 +56,8 @@ class LocalSnapshotTest {
     @ParameterizedTest
     @CsvSource({"30, 1, 1", "300, 15, 30"})
     void theLogKeepsATenthOfTheStore(int rows, long fewest, long most, @TempDir Path root) {
-        try (TestGroup group =
-                TestGroup.started(root, 1, options -> TestGroup.shortLog(options).withSegmentBytes(150_000))) {
+        try (TestGroup group = TestGroup.started(
+                root, 1, options -> TestGroup.shortLog(options).withSegmentBytes(150_000))) {
             RaftNode<StringValue, StringValue> node = group.leader();
             Random random = new Random(1);
             byte[] noise = new byte[75_000];

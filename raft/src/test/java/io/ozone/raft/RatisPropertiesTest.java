@@ -25,8 +25,8 @@ class RatisPropertiesTest {
 
     @Test
     void theStorageOfTheLogIsAsTheOptionsSay() {
-        RaftProperties properties = RatisProperties.of(
-                OPTIONS.withSegmentBytes(3 << 20).withPreallocatedBytes(1 << 20));
+        RaftProperties properties =
+                RatisProperties.of(OPTIONS.withSegmentBytes(3 << 20).withPreallocatedBytes(1 << 20));
         assertThat(RaftServerConfigKeys.storageDir(properties)).containsExactly(new File("/data/raft"));
         assertThat(Log.segmentSizeMax(properties).getSize()).isEqualTo(3 << 20);
         assertThat(Log.preallocatedSize(properties).getSize()).isEqualTo(1 << 20);

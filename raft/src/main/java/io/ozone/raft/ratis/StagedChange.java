@@ -18,8 +18,7 @@ public final class StagedChange {
     private static final Method ROLE = RatisInternals.method("server.impl.RaftServerImpl", "getRole");
     private static final Method LEADER = RatisInternals.method("server.impl.RoleInfo", "getLeaderState");
     private static final Field STAGED = RatisInternals.field("server.impl.LeaderStateImpl", "stagingState");
-    private static final Class<?> PROGRESS =
-            RatisInternals.type("server.impl.LeaderStateImpl$BootStrapProgress");
+    private static final Class<?> PROGRESS = RatisInternals.type("server.impl.LeaderStateImpl$BootStrapProgress");
     private static final Method FAIL =
             RatisInternals.method("server.impl.LeaderStateImpl$ConfigurationStagingState", "fail", PROGRESS);
     private static final Object NO_PROGRESS = Arrays.stream(PROGRESS.getEnumConstants())

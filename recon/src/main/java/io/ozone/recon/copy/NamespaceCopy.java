@@ -159,7 +159,10 @@ public final class NamespaceCopy implements AutoCloseable {
     }
 
     private void open() {
-        store = ReplicatedStore.open(directory, replica.schema(), ReplicatedStoreOptions.writeThrough().withStore(StoreOptions.forLargeStore()));
+        store = ReplicatedStore.open(
+                directory,
+                replica.schema(),
+                ReplicatedStoreOptions.writeThrough().withStore(StoreOptions.forLargeStore()));
         replica.use(new SummingStore(store));
         status = new Status(replica.store().applied().index(), replica.lastTimeMillis(), status.obstacle);
     }

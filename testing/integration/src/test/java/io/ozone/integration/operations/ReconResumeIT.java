@@ -118,7 +118,10 @@ final class ReconResumeIT {
             awaitKeys(resumed, "during");
         }
 
-        assertThat(applied.top(1)).as("entries of the log").extracting(top -> top.getValue()).contains((long) KEYS);
+        assertThat(applied.top(1))
+                .as("entries of the log")
+                .extracting(top -> top.getValue())
+                .contains((long) KEYS);
     }
 
     /** No handler of the copy catches it, so the files stay as a kill leaves them. */
