@@ -134,8 +134,8 @@ public final class OmSettings {
             100_000,
             0,
             Integer.MAX_VALUE,
-            "When OM purges its Raft log, it keeps this many commands before the snapshot. An OM or a backup that"
-                    + " lags by fewer commands catches up from the log. If it lags further, it needs a complete snapshot.");
+            "When OM purges its Raft log, it keeps at least this many commands, and more if its store is large. An"
+                    + " OM or a backup that lags further than the log reaches needs a complete snapshot.");
 
     public static final Setting<Integer> RATIS_PENDING_WRITES = Setting.integer(
             "ozone.om.ratis.server.pending.write.element-limit",
