@@ -61,7 +61,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Threads.</b> An entry is stamped and appended under one lock, so that stamps grow with the
  * log index. Ratis takes a lock there anyway. Futures complete on the thread that applies commands, so callbacks must
- * be short and must not wait for another command. Entries are applied, and snapshots taken and installed, on Ratis'
+ * be short and must not wait for another command. Entries are applied, and snapshots installed, on Ratis'
  * updater thread; see {@link StoreStateMachine}.
  *
  * <p>Requests go directly to Ratis' local division. Ratis' server in front of it would switch the thread on each
