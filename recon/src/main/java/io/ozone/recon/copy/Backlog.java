@@ -4,6 +4,7 @@ import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
 import io.ozone.raft.storage.StoreFiles;
+import io.ozone.recon.sums.SummingStore;
 import io.ozone.server.DurableFiles;
 import io.ozone.wire.raft.CommittedEntry;
 import io.ozone.wire.raft.Updates;
@@ -88,12 +89,15 @@ final class Backlog {
         }
     }
 
-    /** The entries of the next file that follow {@code applied}. Drops all files if they leave a gap. */
-    List<CommittedEntry> take(Applied applied) throws IOException {
-        List<CommittedEntry> entries = read(head++).getEntriesList().stream()
-                .filter(entry -> entry.getIndex() > applied.index())
+    /** The entries of the next file that the copy lacks. Drops all files at a gap or at another cluster's. */
+    List<CommittedEntry> take(SummingStore copy) throws IOException {
+        Updates updates = read(head++);
+        long next = copy.applied().index() + 1;
+        List<CommittedEntry> entries = updates.getEntriesList().stream()
+                .filter(entry -> entry.getIndex() >= next)
                 .toList();
-        if (!entries.isEmpty() && entries.getFirst().getIndex() != applied.index() + 1) {
+        if (!copy.claim(updates.getClusterId())
+                || (!entries.isEmpty() && entries.getFirst().getIndex() != next)) {
             restart(Applied.NONE);
             return List.of();
         }

@@ -170,7 +170,7 @@ public final class NamespaceCopy implements AutoCloseable {
     private boolean follow() throws IOException, OmFeed.UnavailableException {
         if (!backlog.isEmpty()) {
             backlog.extend();
-            apply(backlog.take(replica.store().applied()));
+            apply(backlog.take(replica.store()));
             backlog.dropTaken(store::flush);
             status = new Status(replica.store().applied().index(), replica.lastTimeMillis(), "");
             return true;
@@ -224,6 +224,7 @@ public final class NamespaceCopy implements AutoCloseable {
         StoreFiles.rename(received, directory);
         StoreFiles.delete(scratch);
         open();
+        replica.store().claim(start.getClusterId());
     }
 
     /** The backlog is deleted first, because {@link #recover} would take it for that of the store. */

@@ -15,6 +15,7 @@ import io.ozone.raft.storage.StoreFiles;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.copy.OmFeed;
 import io.ozone.recon.copy.WriteLoad;
+import io.ozone.wire.raft.Updates;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -102,16 +103,7 @@ final class ReconResumeIT {
 
     @Test
     void entriesThatWaitAfterTheDownloadOutlastARestart(@TempDir Path home) {
-        writeAndPurge("first");
-        AtomicBoolean written = new AtomicBoolean();
-        try (NamespaceCopy stopped = copy(home, new WriteLoad(Clock.SYSTEM), () -> {
-            if (Files.exists(home.resolve("om-copy.tmp/new")) && !written.getAndSet(true)) {
-                write("during");
-            }
-        })) {
-            stopped.step();
-        }
-        cluster.om().node().snapshot();
+        stopWithBacklog(home, "during");
 
         WriteLoad applied = new WriteLoad(Clock.SYSTEM);
         try (NamespaceCopy resumed = copy(home, applied, () -> {})) {
@@ -122,6 +114,42 @@ final class ReconResumeIT {
                 .as("entries of the log")
                 .extracting(top -> top.getValue())
                 .contains((long) KEYS);
+    }
+
+    /** The files are as another cluster at OM's address leaves them, when its log has the same term and index. */
+    @Test
+    void waitingEntriesOfAnotherClusterAreNotApplied(@TempDir Path home) throws IOException {
+        stopWithBacklog(home, "foreign");
+        List<Path> backlog = StoreFiles.children(home.resolve("om-copy.backlog"));
+        assertThat(backlog).isNotEmpty();
+        for (Path file : backlog) {
+            Updates updates = Updates.parseFrom(Files.readAllBytes(file));
+            Files.write(
+                    file, updates.toBuilder().setClusterId("another").build().toByteArray());
+        }
+
+        WriteLoad applied = new WriteLoad(Clock.SYSTEM);
+        try (NamespaceCopy resumed = copy(home, applied, () -> {})) {
+            awaitKeys(resumed, "foreign");
+        }
+
+        assertThat(applied.top(1))
+                .as("entries of the log")
+                .noneMatch(top -> top.getKey().path().equals("/v1/foreign"));
+    }
+
+    /** The bucket is written during the download, and then purged from OM's log. */
+    private static void stopWithBacklog(Path home, String bucket) {
+        writeAndPurge("before-" + bucket);
+        AtomicBoolean written = new AtomicBoolean();
+        try (NamespaceCopy stopped = copy(home, new WriteLoad(Clock.SYSTEM), () -> {
+            if (Files.exists(home.resolve("om-copy.tmp/new")) && !written.getAndSet(true)) {
+                write(bucket);
+            }
+        })) {
+            stopped.step();
+        }
+        cluster.om().node().snapshot();
     }
 
     /** No handler of the copy catches it, so the files stay as a kill leaves them. */
