@@ -46,6 +46,7 @@ final class PeerReplies extends DurableReplies {
     private final Senders senders;
     private final Staging staging;
     private final LogPins pins;
+    private final Runnable makeSpace;
     private final SnapshotTransfers snapshots = new SnapshotTransfers();
     private volatile RaftServer.Division division;
     private volatile Supplier<CompletableFuture<Void>> confirmLeadership;
@@ -54,7 +55,9 @@ final class PeerReplies extends DurableReplies {
     /** The last request of the latest leader, which that leader may count for its lease. */
     private record LeaderContact(Object leader, long term, long nanos) {}
 
-    PeerReplies(RaftOptions options) throws IOException {
+    /** @param makeSpace runs when a snapshot begins to arrive */
+    PeerReplies(RaftOptions options, Runnable makeSpace) throws IOException {
+        this.makeSpace = makeSpace;
         this.options = options;
         this.senders = new Senders(options.self());
         this.staging = new Staging(options);
@@ -113,6 +116,11 @@ final class PeerReplies extends DurableReplies {
     }
 
     private InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
+        if (request.getSnapshotChunk().getRequestIndex() == 0
+                && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
+            // The disk must hold a second store, and the installation deletes the log anyway.
+            makeSpace.run();
+        }
         FollowerAppends appends = appendsOf(division);
         synchronized (appends) {
             // The earlier chunks of a current leader have made this member a follower.

@@ -123,7 +123,7 @@ public final class RaftStart {
         Applied rows = replica.store().durable();
         boolean hasEntries =
                 lastLogged >= 0 || (rows.index() >= 0 && !OfflineReplica.isAtOrigin(options.logDirectory(), rows));
-        PeerReplies replies = new PeerReplies(options);
+        PeerReplies replies = new PeerReplies(options, machine::dropReserve);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(Membership.toRatis(options.self()).getId())
                 .setGroup(RaftGroup.valueOf(groupId(options), membership.fallback(hasEntries)))

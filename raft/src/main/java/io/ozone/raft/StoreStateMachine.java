@@ -57,8 +57,8 @@ import org.apache.ratis.util.function.CheckedBiConsumer;
  * RaftNode}), before the entry gets its index. {@link #applyTransaction}, {@link #notifyTermIndexUpdated} and
  * {@link #reinitialize} run on Ratis' updater thread in log order, and only they change the store.
  * {@link #pause} comes from the network while the updater may still apply entries. It only syncs the snapshot that
- * will follow; the old store stays in use until {@link #reinitialize} replaces it. {@link #snapshot} runs on other
- * threads.
+ * will follow; the old store stays in use until {@link #reinitialize} replaces it. {@link #snapshot} and {@link
+ * #dropReserve} run on other threads.
  *
  * <p><b>Failure.</b> An exception from the replica stops it: no further entry is applied ({@link
  * ShutdownState#halted}), and the node closes. The exception is not thrown to Ratis. When Ratis' updater fails while
@@ -248,6 +248,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
                 purge.accept(index, snapshots.tableBytes());
                 return index;
             } catch (IOException e) {
+                dropReserve();
                 throw new OzoneException(
                         ErrorCode.IO_ERROR,
                         "the snapshot of peer %s has failed: %s".formatted(getId(), IoReason.of(e)),
@@ -256,11 +257,24 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
         }
     }
 
+    /** Makes space: purges the log up to the existing checkpoint. It does not wait for a checkpoint that has begun. */
+    void dropReserve() {
+        SnapshotInfo checkpoint = snapshots.getLatestSnapshot();
+        if (checkpoint == null) {
+            return;
+        }
+        try {
+            purge.accept(checkpoint.getIndex(), 0L);
+        } catch (IOException e) {
+            LOG.warn("Peer {} keeps its reserve of Raft log until the next snapshot", getId(), e);
+        }
+    }
+
     void afterEntry(Runnable action) {
         afterEntry = action;
     }
 
-    /** @param action gets the index of a new checkpoint and the size of the store */
+    /** @param action gets the index of a checkpoint, and the size of the store or 0 for no reserve */
     void purgeWith(CheckedBiConsumer<Long, Long, IOException> action) {
         purge = action;
     }

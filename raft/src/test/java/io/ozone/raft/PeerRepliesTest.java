@@ -93,7 +93,7 @@ class PeerRepliesTest {
         RaftOptions options = RaftOptions.of(group, self, members, directory.resolve("raft"), directory.resolve("db"))
                 .withElectionTimeout(TIMEOUT);
         stops = new ShutdownState("p1", failure -> {});
-        PeerReplies replies = new PeerReplies(options);
+        PeerReplies replies = new PeerReplies(options, () -> {});
         ratis = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf("p1"))
                 .setGroup(RaftGroup.valueOf(

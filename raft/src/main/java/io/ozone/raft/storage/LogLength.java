@@ -58,7 +58,7 @@ public final class LogLength {
         }
     }
 
-    /** Called at each snapshot. Returns the number of entries to keep. */
+    /** Called at each purge, and begins the count for the next snapshot. Returns the number of entries to keep. */
     public synchronized long snapshotTaken() {
         atSnapshot = last;
         Map.Entry<Long, Long> first = indexByNumber.floorEntry(last.number() - keptCommands);
