@@ -17,6 +17,7 @@ import io.ozone.common.token.SealingKeys;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.Segment;
+import io.ozone.wire.backup.StoredFile;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class Archive implements AutoCloseable {
     private static final int FEWEST_DIFFERENT = 8;
     private static final int FILES_TRIED = 20;
     private static final Pattern PIECE = Pattern.compile("\\w+/pieces/([0-9a-f]{32})-\\d+");
+    private static final Pattern RECEIPT = Pattern.compile("\\w+/pieces/receipt-\\d+");
 
     private final Destination destination;
     private final SealingKeys keys = new SealingKeys();
@@ -87,13 +89,14 @@ public final class Archive implements AutoCloseable {
     }
 
     /** The files of one group. */
-    record Listing(List<History> histories, Set<String> pieces) {}
+    record Listing(List<History> histories, Set<String> pieces, List<String> receipts) {}
 
     Listing list(Group group) {
         List<String> all = destination.list(group.directory());
         return new Listing(
                 History.of(group, all),
-                all.stream().filter(PIECE.asMatchPredicate()).collect(Collectors.toCollection(TreeSet::new)));
+                all.stream().filter(PIECE.asMatchPredicate()).collect(Collectors.toCollection(TreeSet::new)),
+ all.stream().filter(RECEIPT.asMatchPredicate()).toList());
     }
 
     /** The oldest first. */
@@ -167,6 +170,10 @@ public final class Archive implements AutoCloseable {
         return parse(name, Segment.parser());
     }
 
+    StoredFile readReceipt(String name) {
+        return parse(name, StoredFile.parser());
+    }
+
     private <M> M parse(Object name, Parser<M> parser) {
         try {
             return parser.parseFrom(readFile(name.toString()));
@@ -197,13 +204,13 @@ public final class Archive implements AutoCloseable {
         return names.hashBytes(content.asReadOnlyByteBuffer()).toString().substring(0, 32);
     }
 
-    /**
-     * A piece has the time of its first checkpoint in its name. So a piece that no manifest refers to is never used
-     * again, and can be deleted.
-     */
     /** Always a new name, because another process may still be deleting an earlier piece with this content. */
     static String pieceName(Group group, String hash) {
         return group.directory() + "pieces/" + hash + "-" + (new SecureRandom().nextLong() >>> 1);
+    }
+
+    static String receiptName(Group group) {
+        return group.directory() + "pieces/receipt-" + (new SecureRandom().nextLong() >>> 1);
     }
 
     static String hashOfPiece(String name) {

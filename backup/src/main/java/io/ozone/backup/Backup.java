@@ -152,7 +152,7 @@ public final class Backup implements AutoCloseable {
         try {
             copy(full);
         } catch (OzoneException e) {
-            // The destination may be full, also of the pieces that this attempt has left.
+            // The destination may be full, also of the pieces of files that this attempt has not completed.
             toExpire.addAll(checkpoints.keySet());
             try {
                 expire();
@@ -173,7 +173,7 @@ public final class Backup implements AutoCloseable {
     }
 
     private void copy(boolean full) {
-        logs.values().forEach(LogCopier::copy);
+        copyLogs();
         checkpoints.forEach((group, copier) -> {
             if (full || copier.isDue(checkpointInterval)) {
                 copier.copy(full);
@@ -181,6 +181,23 @@ public final class Backup implements AutoCloseable {
                 LOG.info("The backup has a new checkpoint of {}", group);
             }
         });
+    }
+
+    /** In a full destination, the logs take precedence over a checkpoint that does not fit. */
+    private void copyLogs() {
+        try {
+            logs.values().forEach(LogCopier::copy);
+        } catch (OzoneException e) {
+            try {
+                if (e.code() == ErrorCode.IO_ERROR) {
+                    checkpoints.values().forEach(CheckpointCopier::discardAttempts);
+                }
+            } catch (OzoneException second) {
+                // A destination that is unreachable, and not full, keeps the attempts.
+                e.addSuppressed(second);
+            }
+            throw e;
+        }
     }
 
     private void expire() {

@@ -133,10 +133,10 @@ public final class BlockCheck {
         long total = checkpoint.getFilesList().stream()
                 .mapToLong(CheckpointFile::getLength)
                 .sum();
-        Replay.requireSpace(directory, total);
+        CheckpointDirectory.requireSpace(directory, total);
         long done = 0;
         for (CheckpointFile file : checkpoint.getFilesList()) {
-            try (OutputStream out = Files.newOutputStream(Replay.fileIn(directory, file.getName()))) {
+            try (OutputStream out = Files.newOutputStream(CheckpointDirectory.fileIn(directory, file.getName()))) {
                 for (long offset = 0; offset < file.getLength(); ) {
                     ByteString data = cluster.read(Group.OM, checkpoint, file, offset);
                     data.writeTo(out);

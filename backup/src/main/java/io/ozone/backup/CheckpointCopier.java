@@ -1,23 +1,18 @@
 package io.ozone.backup;
 
 import com.google.common.collect.Lists;
-import com.google.protobuf.ByteString;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.om.BackupStatus;
-import io.ozone.wire.raft.CheckpointFile;
 import io.ozone.wire.raft.KeyFile;
 import io.ozone.wire.raft.NewCheckpoint;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
-/** Adds checkpoints of one group to the backup. Pieces that the previous checkpoint has are not stored again. */
+/** Adds checkpoints of one group to the backup. */
 final class CheckpointCopier {
     /** A restore replays at most about this many commands, or as many as take as long as reading the checkpoint. */
     private static final long LONGEST_LOG = 1_000_000;
@@ -80,7 +75,7 @@ final class CheckpointCopier {
                 || hasNewKeys();
     }
 
-    /** @param full store all pieces again, as after damage */
+    /** @param full use no piece of the previous checkpoint, as after damage */
     void copy(boolean full) {
         long history = log.copy().history();
         BackupStatus before = hold.requireCurrent();
@@ -89,7 +84,7 @@ final class CheckpointCopier {
             load();
             writersAtLoad = hold.writers(before);
         }
-        Set<String> present = full ? Set.of() : archive.list(group).pieces();
+        Archive.Listing listing = archive.list(group);
         NewCheckpoint checkpoint = cluster.takeCheckpoint(group);
         Manifest.Builder manifest = Manifest.newBuilder()
                 .setTerm(checkpoint.getFiles().getTerm())
@@ -97,14 +92,21 @@ final class CheckpointCopier {
                 .setNeedsHoldMillis(checkpoint.getBeforeMillis())
                 .setLastNumber(checkpoint.getLastNumber())
                 .addAllKeyFiles(keyFiles());
-        copyFiles(checkpoint, present, manifest);
+        FileCopier files = new FileCopier(group, cluster, archive, checkpoint.getFiles());
+        files.reuse(listing, last, full);
+        manifest.addAllFiles(files.copy(() -> hold.requireUnbrokenSince(before), steps));
+        Archive.Listing after = archive.list(group);
+        if (!manifest.getFilesList().stream().allMatch(file -> after.pieces().containsAll(file.getPiecesList()))) {
+            throw ErrorCode.NOT_READY.failure(
+                    "Pieces of %s's checkpoint were deleted while it was copied; the next attempt stores them again", group);
+        }
 
         LogCopier.Position position = log.copy();
         if (position.history() != history
                 || !position.next().getGroupId().equals(checkpoint.getGroupId())
                 || position.next().getAfterIndex() < manifest.getIndex()) {
             throw ErrorCode.NOT_READY.failure(
-                    "The log of %s had a gap while its checkpoint was copied; the next attempt begins anew", group);
+                    "The log of %s had a gap while its checkpoint was copied; the next attempt copies what has changed", group);
         }
         // If another process has taken over meanwhile, it may have deleted the new pieces.
         hold.requireUnbrokenSince(before);
@@ -113,51 +115,13 @@ final class CheckpointCopier {
         archive.write(name, complete.toByteString());
         last = complete;
         lastName = name;
+        Parallel.forEach(after.receipts(), archive::delete);
     }
 
-    private void copyFiles(NewCheckpoint checkpoint, Set<String> present, Manifest.Builder manifest) {
-        Map<Long, StoredFile> unchanged = new HashMap<>();
-        Map<String, String> byHash = new HashMap<>();
-        for (StoredFile file : last.getFilesList()) {
-            file.getPiecesList().stream()
-                    .filter(present::contains)
-                    .forEach(piece -> byHash.put(Archive.hashOfPiece(piece), piece));
-            if (file.getIdentity() != 0 && present.containsAll(file.getPiecesList())) {
-                unchanged.put(file.getIdentity(), file);
-            }
-        }
-        long total = checkpoint.getFiles().getFilesList().stream()
-                .mapToLong(CheckpointFile::getLength)
-                .sum();
-        long done = 0;
-        for (CheckpointFile file : checkpoint.getFiles().getFilesList()) {
-            StoredFile known = unchanged.get(file.getIdentity());
-            manifest.addFiles(known != null ? known : copyFile(checkpoint, file, byHash));
-            done += file.getLength();
-            steps.progress("Copying " + group, done, total);
-        }
-    }
-
-    private StoredFile copyFile(NewCheckpoint checkpoint, CheckpointFile file, Map<String, String> byHash) {
-        StoredFile.Builder stored = StoredFile.newBuilder()
-                .setName(file.getName())
-                .setLength(file.getLength())
-                .setIdentity(file.getIdentity());
-        for (long offset = 0; offset < file.getLength(); ) {
-            ByteString piece = ByteString.EMPTY;
-            while (piece.size() < Archive.PIECE_BYTES && offset + piece.size() < file.getLength()) {
-                piece = piece.concat(cluster.read(group, checkpoint.getFiles(), file, offset + piece.size()));
-            }
-            String hash = archive.hash(piece);
-            if (!byHash.containsKey(hash)) {
-                String name = Archive.pieceName(group, hash);
-                archive.write(name, piece);
-                byHash.put(hash, name);
-            }
-            stored.addPieces(byHash.get(hash));
-            offset += piece.size();
-        }
-        return stored.build();
+    /** Lets {@link Expiry} delete what interrupted attempts have stored. */
+    void discardAttempts() {
+        hold.requireCurrent();
+        Parallel.forEach(archive.list(group).receipts(), archive::delete);
     }
 
     private List<KeyFile> keyFiles() {

@@ -57,8 +57,12 @@ final class Expiry {
                 break;
             }
         }
-        if (knowsAllPieces) {
-            listing.pieces().stream().filter(piece -> !needed.contains(piece)).forEach(archive::delete);
+        Receipts receipts = Receipts.read(archive, listing);
+        receipts.files().values().forEach(file -> needed.addAll(file.getPiecesList()));
+        // A receipt that is missing by now may have become part of a manifest that the listing lacks.
+        if (knowsAllPieces && receipts.files().size() == listing.receipts().size()) {
+            Parallel.forEach(
+                    listing.pieces().stream().filter(piece -> !needed.contains(piece)).toList(), archive::delete);
         }
     }
 

@@ -1,25 +1,19 @@
 package io.ozone.backup;
 
 import com.google.common.collect.Lists;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.backup.History.SegmentName;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
 import io.ozone.raft.state.OfflineReplica;
-import io.ozone.raft.storage.StoreFiles;
-import io.ozone.server.DurableFiles;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.Segment;
-import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.raft.CommittedEntry;
 import io.ozone.wire.raft.KeyFile;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** Rebuilds a group's store as of one time: fetches a checkpoint, and applies the log that follows it. */
 public final class Replay {
@@ -35,7 +28,6 @@ public final class Replay {
     public static final long NEWEST = Long.MAX_VALUE;
 
     private static final long NOTABLE_GAP_MILLIS = Duration.ofMinutes(1).toMillis();
-    private static final Pattern FILE_NAME = Pattern.compile("\\w[\\w.-]*");
 
     private final Archive archive;
     private final Group group;
@@ -81,7 +73,7 @@ public final class Replay {
         return histories;
     }
 
-    /** @param directory for the store; its content is replaced */
+    /** @param directory for the store; its content is replaced, except for pieces that the checkpoint has too */
     public <C extends MessageLite, R extends MessageLite> Result<C, R> into(
             Path directory, Function<Path, OfflineReplica<C, R>> open) throws IOException {
         for (History history : Lists.reverse(histories)) {
@@ -147,11 +139,9 @@ public final class Replay {
     }
 
     private Optional<Manifest> tryFetch(CheckpointName name, Path directory) throws IOException {
-        StoreFiles.delete(directory);
-        DurableFiles.createDirectories(directory);
         try {
             Manifest manifest = archive.read(name);
-            fetch(manifest, directory);
+            CheckpointFetch.run(archive, manifest, directory, "Fetching " + group, steps);
             return Optional.of(manifest);
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.CORRUPT) {
@@ -159,43 +149,6 @@ public final class Replay {
             }
             steps.warn("The checkpoint of %s can't be used: %s".formatted(time(name.millis()), e.getMessage()));
             return Optional.empty();
-        }
-    }
-
-    private void fetch(Manifest manifest, Path directory) throws IOException {
-        long total = manifest.getFilesList().stream()
-                .mapToLong(StoredFile::getLength)
-                .sum();
-        requireSpace(directory, total);
-        long done = 0;
-        for (StoredFile file : manifest.getFilesList()) {
-            try (FileOutputStream out =
-                    new FileOutputStream(fileIn(directory, file.getName()).toFile())) {
-                for (String name : file.getPiecesList()) {
-                    ByteString piece = archive.readFile(name);
-                    piece.writeTo(out);
-                    done += piece.size();
-                    steps.progress("Fetching " + group, done, total);
-                }
-                out.getFD().sync();
-            }
-        }
-        DurableFiles.syncDirectory(directory);
-    }
-
-    static Path fileIn(Path directory, String name) {
-        if (!FILE_NAME.matcher(name).matches()) {
-            throw ErrorCode.CORRUPT.failure("The checkpoint has a file '%s', which no store has", name);
-        }
-        return directory.resolve(name);
-    }
-
-    static void requireSpace(Path directory, long bytes) {
-        long free = directory.toFile().getUsableSpace();
-        if (free < bytes) {
-            throw ErrorCode.DISK_OUT_OF_SPACE.failure(
-                    "The checkpoint needs %s in %s, where %s are free",
-                    Units.formatSize(bytes), directory, Units.formatSize(free));
         }
     }
 

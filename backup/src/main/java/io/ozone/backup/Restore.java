@@ -58,10 +58,19 @@ public final class Restore {
 
     /** Returns the time of the restored state, in milliseconds. */
     public long om(long untilMillis) {
+        return om(untilMillis, false);
+    }
+
+    /** As {@link #om(long)}, into directories that only restores use. It also replaces a finished restore there. */
+    public long stagedOm(long untilMillis) {
+        return om(untilMillis, true);
+    }
+
+    private long om(long untilMillis, boolean staged) {
         Replay replay = new Replay(archive, Group.OM, untilMillis, force, steps);
         OmRestore om = new OmRestore(
                 settings, replay.info().getClusterId(), replay.info().getOmService());
-        return run(replay, om.files(), om.version(), OmRestore::open, (result, leap) -> {
+        return run(replay, om.files(), om.version(), staged, OmRestore::open, (result, leap) -> {
             LaterChanges later = new LaterChanges(
                     archive,
                     replay.histories(),
@@ -78,7 +87,7 @@ public final class Restore {
     public long scm() {
         Replay replay = new Replay(archive, Group.SCM, Replay.NEWEST, force, steps);
         ScmRestore scm = new ScmRestore(settings, replay.info().getClusterId());
-        return run(replay, scm.files(), scm.version(), ScmRestore::open, (result, leap) -> {
+        return run(replay, scm.files(), scm.version(), false, ScmRestore::open, (result, leap) -> {
             ScmRestore.prepare(result.replica(), result.millis(), leap.getAsLong());
             List<KeyFile> chosen = scm.choose(result.keyFiles());
             if (chosen.isEmpty() && scm.wouldCreateRoot()) {
@@ -110,6 +119,7 @@ public final class Restore {
             Replay replay,
             GroupFiles files,
             VersionFile version,
+            boolean staged,
             Function<Path, OfflineReplica<C, R>> open,
             Preparation<C, R> preparation) {
         long newest =
@@ -122,7 +132,7 @@ public final class Restore {
                     "trusts the clock");
         }
         try {
-            begin(files, version);
+            begin(files, version, staged);
             Replay.Result<C, R> result = replay.into(files.storeDirectory(), open);
             try (OfflineReplica<C, R> replica = result.replica()) {
                 for (KeyFile key : preparation.run(result, () -> leap(replica, replay.histories()))) {
@@ -143,8 +153,8 @@ public final class Restore {
         }
     }
 
-    /** Deletes only what an interrupted restore has left. */
-    private static void begin(GroupFiles files, VersionFile version) throws IOException {
+    /** Deletes only what an interrupted restore has left. Its store stays, because it has the fetched pieces. */
+    private static void begin(GroupFiles files, VersionFile version, boolean staged) throws IOException {
         String store = String.valueOf(files.storeDirectory().getFileName());
         List<Path> found = Stream.concat(
                         StoreFiles.children(files.metadataDirectory()).stream()
@@ -155,7 +165,7 @@ public final class Restore {
                                         .matches()))
                 .toList();
         Optional<VersionFile> stored = VersionFile.find(files.versionFile(), version.nodeType());
-        if (stored.map(earlier -> !earlier.isRestoreUnfinished()).orElse(!found.isEmpty())) {
+        if (!staged && stored.map(earlier -> !earlier.isRestoreUnfinished()).orElse(!found.isEmpty())) {
             throw ErrorCode.CONFIGURATION.failure(
                     "A restore needs empty directories, but there is %s. Stop the daemon, and move its directories aside:"
                             + " docs/operating/restoring.md#the-directories-of-a-daemon",
@@ -164,7 +174,9 @@ public final class Restore {
         // With the newest layout, because releases before 0.3 don't know the mark.
         version.withClusterVersion(ClusterVersion.BACKUPS).withRestore(false).write(files.versionFile());
         for (Path left : found) {
-            StoreFiles.delete(left);
+            if (!left.equals(files.storeDirectory())) {
+                StoreFiles.delete(left);
+            }
         }
     }
 

@@ -50,7 +50,7 @@ final class S3Destination implements Destination {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int FEWEST_ATTEMPTS = 5;
 
-    /** One failed piece discards the whole checkpoint. The SDK's own retries count attempts, and not time. */
+    /** One failed piece ends the attempt at a checkpoint. The SDK's own retries count attempts, and not time. */
     private static final Duration PUT_RETRY_TIME = Duration.ofMinutes(3);
     /** Short, because the cluster purges its logs while a segment waits. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);

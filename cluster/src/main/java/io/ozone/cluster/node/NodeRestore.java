@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  * they join the restored groups at their next start.
  *
  * <p>Nothing is deleted, and no peer changes anything before all are ready. The stages are only in memory, so a
- * repeated command begins anew.
+ * repeated command begins anew, and saves only the fetching of files that it still has.
  */
 public final class NodeRestore {
     private final Peers peers;
@@ -113,7 +113,8 @@ public final class NodeRestore {
             throw ErrorCode.CONFIGURATION.failure(
                     "This peer can't check the backup. Correct that, or check on a peer that can read it");
         }
-        try (StagedOm om = new StagedOm(temporary)) {
+        StagedOm om = new StagedOm(temporary);
+        try {
             return ("The backup has the state of %s. %s would set its OM aside in %s. It has %s. SCM is restored too if most"
                             + " peers have none.")
                     .formatted(
@@ -121,6 +122,8 @@ public final class NodeRestore {
                             self,
                             directories.metadata(),
                             stage.scmGroup().isPresent() ? "its SCM" : "no SCM");
+        } finally {
+            om.delete();
         }
     }
 
@@ -157,7 +160,8 @@ public final class NodeRestore {
 
     private String restore(Optional<UUID> keptScm) {
         long millis;
-        try (StagedOm om = new StagedOm(directories.metadata())) {
+        StagedOm om = new StagedOm(directories.metadata());
+        try {
             millis = om.restore(settings, request);
             setScmAsideUnless(keptScm);
             if (keptScm.isEmpty()) {
@@ -165,8 +169,9 @@ public final class NodeRestore {
             }
             aside.om();
             om.moveIntoPlace();
+            om.delete();
         } catch (OzoneException e) {
-            say.accept("The other peers have changed nothing. Repeat the command on all peers." + aside.describe());
+            say.accept("The other peers have changed nothing. Repeat the command on all peers." + aside.describe() + om.describe());
             throw e;
         }
         stage = new RestoreStage(Step.RESTORED, keptScm, stage.backupMillis(), stage.until());
@@ -190,6 +195,8 @@ public final class NodeRestore {
     private String follow(String restorer) {
         setScmAsideUnless(await(restorer, Step.RESTORED).scmGroup());
         aside.om();
+        // This peer may have been the restorer of an interrupted attempt.
+        new StagedOm(directories.metadata()).delete();
         stage = stage.at(Step.DONE);
         await(restorer, Step.DONE);
         return restorer + " has restored the backup. Read its output for changes that you must repeat.";

@@ -1,0 +1,124 @@
+package io.ozone.backup;
+
+import com.google.protobuf.ByteString;
+import io.ozone.wire.backup.Manifest;
+import io.ozone.wire.backup.StoredFile;
+import io.ozone.wire.raft.CheckpointFile;
+import io.ozone.wire.raft.CheckpointFiles;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** One attempt to store the files of a checkpoint. Its {@link Receipts} let a later attempt skip the complete files. */
+final class FileCopier {
+    private final Group group;
+    private final ClusterCalls cluster;
+    private final Archive archive;
+    private final CheckpointFiles checkpoint;
+    private final Map<Long, StoredFile> byIdentity = new HashMap<>();
+    private final Map<String, String> piecesByHash = new ConcurrentHashMap<>();
+
+    FileCopier(Group group, ClusterCalls cluster, Archive archive, CheckpointFiles checkpoint) {
+        this.group = group;
+        this.cluster = cluster;
+        this.archive = archive;
+        this.checkpoint = checkpoint;
+    }
+
+    /**
+     * Notes what need not be stored again. Deletes the other receipts, so that failing attempts don't pile up pieces.
+     *
+     * @param full use no piece of the last checkpoint
+     */
+    void reuse(Archive.Listing listing, Manifest last, boolean full) {
+        Set<String> usable = new HashSet<>(listing.pieces());
+        for (StoredFile file : last.getFilesList()) {
+            if (full) {
+                file.getPiecesList().forEach(usable::remove);
+            } else {
+                reuse(file, usable);
+            }
+        }
+        Set<Long> wanted = checkpoint.getFilesList().stream()
+                .map(CheckpointFile::getIdentity)
+                .collect(Collectors.toSet());
+        Map<String, StoredFile> receipts = Receipts.read(archive, listing).files();
+        List<String> useless = new ArrayList<>();
+        for (String name : listing.receipts()) {
+            StoredFile file = receipts.get(name);
+            if (file != null && wanted.contains(file.getIdentity()) && usable.containsAll(file.getPiecesList())) {
+                reuse(file, usable);
+            } else {
+                useless.add(name);
+            }
+        }
+        Parallel.forEach(useless, archive::delete);
+    }
+
+    private void reuse(StoredFile file, Set<String> usable) {
+        file.getPiecesList().stream()
+                .filter(usable::contains)
+                .forEach(piece -> piecesByHash.put(Archive.hashOfPiece(piece), piece));
+        if (file.getIdentity() != 0 && usable.containsAll(file.getPiecesList())) {
+            byIdentity.put(file.getIdentity(), file);
+        }
+    }
+
+    /** @param requireHold fails if another process has had the hold, and so may be deleting the new pieces */
+    List<StoredFile> copy(Runnable requireHold, Steps steps) {
+        List<CheckpointFile> files = checkpoint.getFilesList();
+        StepProgress progress = new StepProgress(
+                steps,
+                "Copying " + group,
+                files.stream().mapToLong(CheckpointFile::getLength).sum());
+        Map<String, StoredFile> byName = new ConcurrentHashMap<>();
+        Parallel.forEach(files, file -> {
+            StoredFile stored = byIdentity.get(file.getIdentity());
+            if (stored == null) {
+                stored = copy(file);
+                if (file.getIdentity() != 0) {
+                    requireHold.run();
+                    archive.write(Archive.receiptName(group), stored.toByteString());
+                }
+            }
+            byName.put(file.getName(), stored);
+            progress.add(file.getLength());
+        });
+        return files.stream()
+                .map(file -> Objects.requireNonNull(byName.get(file.getName())))
+                .toList();
+    }
+
+    private StoredFile copy(CheckpointFile file) {
+        StoredFile.Builder stored = StoredFile.newBuilder()
+                .setName(file.getName())
+                .setLength(file.getLength())
+                .setIdentity(file.getIdentity());
+        for (long offset = 0; offset < file.getLength(); ) {
+            ByteString piece = ByteString.EMPTY;
+            while (piece.size() < Archive.PIECE_BYTES && offset + piece.size() < file.getLength()) {
+                piece = piece.concat(cluster.read(group, checkpoint, file, offset + piece.size()));
+            }
+            stored.addPieces(store(piece));
+            offset += piece.size();
+        }
+        return stored.build();
+    }
+
+    private String store(ByteString piece) {
+        String hash = archive.hash(piece);
+        String name = piecesByHash.get(hash);
+        if (name == null) {
+            name = Archive.pieceName(group, hash);
+            archive.write(name, piece);
+            piecesByHash.put(hash, name);
+        }
+        return name;
+    }
+}
