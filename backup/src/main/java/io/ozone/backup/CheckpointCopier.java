@@ -85,14 +85,15 @@ final class CheckpointCopier {
             writersAtLoad = hold.writers(before);
         }
         Archive.Listing listing = archive.list(group);
-        NewCheckpoint checkpoint = cluster.takeCheckpoint(group);
+        LiveCheckpoint live = LiveCheckpoint.take(cluster, group);
+        NewCheckpoint checkpoint = live.taken();
         Manifest.Builder manifest = Manifest.newBuilder()
                 .setTerm(checkpoint.getFiles().getTerm())
                 .setIndex(checkpoint.getFiles().getIndex())
                 .setNeedsHoldMillis(checkpoint.getBeforeMillis())
                 .setLastNumber(checkpoint.getLastNumber())
                 .addAllKeyFiles(keyFiles());
-        FileCopier files = new FileCopier(group, cluster, archive, checkpoint.getFiles());
+        FileCopier files = new FileCopier(archive, live);
         files.reuse(listing, last, full);
         manifest.addAllFiles(files.copy(() -> hold.requireUnbrokenSince(before), steps));
         Archive.Listing after = archive.list(group);

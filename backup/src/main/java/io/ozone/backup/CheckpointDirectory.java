@@ -39,7 +39,7 @@ final class CheckpointDirectory {
         return directory.resolve(name);
     }
 
-    static void requireSpace(Path directory, long bytes) {
+    private static void requireSpace(Path directory, long bytes) {
         long free = directory.toFile().getUsableSpace();
         if (free < bytes) {
             throw ErrorCode.DISK_OUT_OF_SPACE.failure(

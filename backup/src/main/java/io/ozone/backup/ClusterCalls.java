@@ -1,8 +1,6 @@
 package io.ozone.backup;
 
-import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
@@ -21,15 +19,10 @@ import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.BackupStatusRequest;
 import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmBackupsGrpc.OmBackupsBlockingStub;
-import io.ozone.wire.raft.CheckpointFile;
-import io.ozone.wire.raft.CheckpointFiles;
-import io.ozone.wire.raft.CheckpointRead;
 import io.ozone.wire.raft.KeyFile;
 import io.ozone.wire.raft.KeyFilesRequest;
 import io.ozone.wire.raft.LogFeedGrpc;
 import io.ozone.wire.raft.LogFeedGrpc.LogFeedBlockingStub;
-import io.ozone.wire.raft.NewCheckpoint;
-import io.ozone.wire.raft.NewCheckpointRequest;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.ScmAdminGrpc.ScmAdminBlockingStub;
 import java.time.Duration;
@@ -39,8 +32,8 @@ import java.util.function.Function;
 
 /** An administrator's calls to the live cluster. */
 public final class ClusterCalls implements AutoCloseable {
+    static final Duration ATTEMPT = Duration.ofSeconds(40);
     private static final Duration SEARCH = Duration.ofSeconds(30);
-    private static final Duration ATTEMPT = Duration.ofSeconds(40);
     private static final Duration PROBE = Duration.ofSeconds(5);
 
     private final Channels channels;
@@ -75,27 +68,6 @@ public final class ClusterCalls implements AutoCloseable {
         return (group == Group.OM ? om : scm)
                 .call((channel, time) ->
                         call.apply(LogFeedGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
-    }
-
-    NewCheckpoint takeCheckpoint(Group group) {
-        return feed(group, stub -> stub.takeCheckpoint(NewCheckpointRequest.getDefaultInstance()));
-    }
-
-    /** The next bytes of a checkpoint's file, at least one. */
-    ByteString read(Group group, CheckpointFiles checkpoint, CheckpointFile file, long offset) {
-        ByteString data = feed(
-                        group,
-                        stub -> stub.readCheckpoint(CheckpointRead.newBuilder()
-                                .setId(checkpoint.getId())
-                                .setFile(file.getName())
-                                .setOffset(offset)
-                                .build()))
-                .getData();
-        if (data.isEmpty()) {
-            throw ErrorCode.IO_ERROR.failure(
-                    "File %s of %s's checkpoint ends at byte %d", file.getName(), group, offset);
-        }
-        return data;
     }
 
     /** From the leader, and from each other member that answers: only some SCMs have the root's key. */

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.raft.CheckpointFile;
-import io.ozone.wire.raft.CheckpointFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,15 +17,13 @@ import java.util.stream.Collectors;
 /** One attempt to store the files of a checkpoint. Its {@link Receipts} let a later attempt skip the complete files. */
 final class FileCopier {
     private final Group group;
-    private final ClusterCalls cluster;
     private final Archive archive;
-    private final CheckpointFiles checkpoint;
+    private final LiveCheckpoint checkpoint;
     private final Map<Long, StoredFile> byIdentity = new HashMap<>();
     private final Map<String, String> piecesByHash = new ConcurrentHashMap<>();
 
-    FileCopier(Group group, ClusterCalls cluster, Archive archive, CheckpointFiles checkpoint) {
-        this.group = group;
-        this.cluster = cluster;
+    FileCopier(Archive archive, LiveCheckpoint checkpoint) {
+        this.group = checkpoint.group();
         this.archive = archive;
         this.checkpoint = checkpoint;
     }
@@ -45,7 +42,7 @@ final class FileCopier {
                 reuse(file, usable);
             }
         }
-        Set<Long> wanted = checkpoint.getFilesList().stream()
+        Set<Long> wanted = checkpoint.files().stream()
                 .map(CheckpointFile::getIdentity)
                 .collect(Collectors.toSet());
         Map<String, StoredFile> receipts = Receipts.read(archive, listing).files();
@@ -72,11 +69,11 @@ final class FileCopier {
 
     /** @param requireHold fails if another process has had the hold, and so may be deleting the new pieces */
     List<StoredFile> copy(Runnable requireHold, Steps steps) {
-        List<CheckpointFile> files = checkpoint.getFilesList();
+        List<CheckpointFile> files = checkpoint.files();
         StepProgress progress = new StepProgress(
                 steps,
                 "Copying " + group,
-                files.stream().mapToLong(CheckpointFile::getLength).sum());
+                checkpoint.bytes());
         Map<String, StoredFile> byName = new ConcurrentHashMap<>();
         Parallel.forEach(files, file -> {
             StoredFile stored = byIdentity.get(file.getIdentity());
@@ -103,7 +100,7 @@ final class FileCopier {
         for (long offset = 0; offset < file.getLength(); ) {
             ByteString piece = ByteString.EMPTY;
             while (piece.size() < Archive.PIECE_BYTES && offset + piece.size() < file.getLength()) {
-                piece = piece.concat(cluster.read(group, checkpoint, file, offset + piece.size()));
+                piece = piece.concat(checkpoint.read(file, offset + piece.size()));
             }
             stored.addPieces(store(piece));
             offset += piece.size();

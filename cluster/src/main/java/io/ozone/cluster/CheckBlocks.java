@@ -24,28 +24,20 @@ final class CheckBlocks extends BackupActions.BackupAction {
                     "Delete the orphaned blocks. After a restore, they are the data of the keys that were written later.")
     private boolean free;
 
-    @Option(names = "--work-dir", paramLabel = "DIR", description = WorkDirectory.HELP)
+    @Option(names = "--work-dir", paramLabel = "DIR", description = WorkDirectory.HELP + " With this option, a repeated command continues an interrupted check.")
     private Path work;
 
     @Override
     void run(ShownSteps steps) throws IOException {
         BlockCheck.Result result;
-        try (ClusterCalls cluster = new ClusterCalls(settings());
-                WorkDirectory directory = new WorkDirectory(work);
-                Output.Rows rows = output().rows("finding", "container", "localId", "key")) {
-            result = new BlockCheck(settings(), cluster, steps, new BlockCheck.Findings() {
-                        @Override
-                        public void unreadable(String name, BlockId block) {
-                            rows.add("UNREADABLE", block.getContainerId(), block.getLocalId(), name);
-                        }
-
-                        @Override
-                        public void orphaned(BlockId block) {
-                            rows.add("ORPHANED", block.getContainerId(), block.getLocalId(), null);
-                        }
-                    })
-                    .run(directory.path(), free);
-            steps.close();
+        if (work == null) {
+            try (WorkDirectory directory = new WorkDirectory(null)) {
+                result = check(directory.path(), steps);
+            }
+        } else {
+            try (CheckDirectory directory = CheckDirectory.below(work)) {
+                result = check(directory.path(), steps);
+            }
         }
         note(
                 "Keys: %,d. Unreadable: %,d. Orphaned blocks%s: %,d. Containers that are open, and so not checked: %,d.",
@@ -57,6 +49,26 @@ final class CheckBlocks extends BackupActions.BackupAction {
         if (result.unreadable() > 0) {
             throw ErrorCode.CORRUPT.failure(
                     "Some keys can't be read. Check first that all datanodes run, and that SCM knows all containers: 'ozone admin safemode status'");
+        }
+    }
+
+    private BlockCheck.Result check(Path directory, ShownSteps steps) throws IOException {
+        try (ClusterCalls cluster = new ClusterCalls(settings());
+                Output.Rows rows = output().rows("finding", "container", "localId", "key")) {
+            BlockCheck.Result result = new BlockCheck(settings(), cluster, steps, new BlockCheck.Findings() {
+                        @Override
+                        public void unreadable(String name, BlockId block) {
+                            rows.add("UNREADABLE", block.getContainerId(), block.getLocalId(), name);
+                        }
+
+                        @Override
+                        public void orphaned(BlockId block) {
+                            rows.add("ORPHANED", block.getContainerId(), block.getLocalId(), null);
+                        }
+                    })
+                    .run(directory, free);
+            steps.close();
+return result;
         }
     }
 }

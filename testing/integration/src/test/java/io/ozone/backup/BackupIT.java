@@ -150,7 +150,7 @@ final class BackupIT {
 
     private List<String> keysAt(long millis, boolean force) throws IOException {
         try (OfflineReplica<OmCommand, OmReply> om = new Replay(archive, Group.OM, millis, force, steps)
-                .into(directory.resolve("replayed"), OmRestore::open)
+                .into(Files.createTempDirectory(directory, "replayed"), OmRestore::open)
                 .replica()) {
             assertThat(io.ozone.om.check.Invariants.violations(om.store().reader()))
                     .isEmpty();

@@ -1,0 +1,147 @@
+package io.ozone.backup;
+
+import com.google.common.hash.Hashing;
+import com.google.common.io.Closer;
+import com.google.common.primitives.Bytes;
+import io.ozone.raft.storage.StoreFiles;
+import io.ozone.server.DurableFiles;
+import io.ozone.wire.backup.CheckProgress;
+import io.ozone.wire.backup.ContainerFacts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
+/**
+ * The work directory of a check: facts about containers, sorted on disk, and the progress that they stand for.
+ *
+ * <p>Facts collect in memory. {@link #commit} stores them as a {@link FactRun}, and only then the progress. A kill
+ * therefore loses the facts since the last commit together with their progress.
+ */
+final class CheckFiles {
+    private static final Pattern OWN_NAME = Pattern.compile("progress(\\.tmp)?|run-\\d+|om\\.db|fetched|unreadable");
+
+    private final Path directory;
+    private final int idsInRun;
+    private final Map<Long, ContainerFacts.Builder> facts = new HashMap<>();
+    private CheckProgress.Builder progress = CheckProgress.newBuilder();
+    private long ids;
+
+    CheckFiles(Path directory, int idsInRun) {
+        this.directory = directory;
+        this.idsInRun = idsInRun;
+    }
+
+    Path store() {
+        return directory.resolve("om.db");
+    }
+
+    Path fetched() {
+        return directory.resolve("fetched");
+    }
+
+    Path unreadable() {
+        return directory.resolve("unreadable");
+    }
+
+    private Path progressFile() {
+        return directory.resolve("progress");
+    }
+
+    private Path run(int number) {
+        return directory.resolve("run-" + number);
+    }
+
+    private long seed(int run) {
+        return progress.getBeganMillis() * 31 + run;
+    }
+
+    /** What an interrupted check has committed; empty also when the file is damaged. */
+    Optional<CheckProgress> findProgress() throws IOException {
+        if (Files.notExists(progressFile())) {
+            return Optional.empty();
+        }
+        byte[] stored = Files.readAllBytes(progressFile());
+        byte[] body = Arrays.copyOf(stored, Math.max(0, stored.length - Integer.BYTES));
+        return Arrays.equals(stored, withChecksum(body))
+                ? Optional.of(CheckProgress.parseFrom(body))
+                : Optional.empty();
+    }
+
+    private static byte[] withChecksum(byte[] body) {
+        return Bytes.concat(body, Hashing.crc32c().hashBytes(body).asBytes());
+    }
+
+    void startAt(CheckProgress start) {
+        progress = start.toBuilder();
+    }
+
+    /** Changes to it are stored by the next commit. */
+    CheckProgress.Builder progress() {
+        return progress;
+    }
+
+    /** @param count the number of ids that the caller adds */
+    ContainerFacts.Builder factsOf(long container, int count) {
+        ids += count;
+        return facts.computeIfAbsent(container, any -> ContainerFacts.newBuilder());
+    }
+
+    /** Whether the facts in memory are due for a commit. */
+    boolean isFull() {
+        // An entry of the map takes as much memory as about 40 ids.
+        return ids + 40L * facts.size() >= idsInRun;
+    }
+
+    void commit() throws IOException {
+        if (!facts.isEmpty()) {
+            int number = progress.getRuns();
+            FactRun.write(run(number), seed(number), new TreeMap<>(facts));
+            DurableFiles.syncDirectory(directory);
+            progress.setRuns(number + 1);
+            facts.clear();
+            ids = 0;
+        }
+        DurableFiles.replace(progressFile(), withChecksum(progress.build().toByteArray()));
+    }
+
+    /** Gives the action all committed facts of one container at a time, in the order of the ids. */
+    void merge(BiConsumer<Long, ContainerFacts> action) throws IOException {
+        try (Closer closer = Closer.create()) {
+            Queue<FactRun> runs = new PriorityQueue<>(Comparator.comparingLong(FactRun::container));
+            for (int number = 0; number < progress.getRuns(); number++) {
+                runs.add(closer.register(FactRun.open(run(number), seed(number))));
+            }
+            while (!runs.isEmpty() && runs.element().container() != FactRun.END) {
+                long container = runs.element().container();
+                ContainerFacts.Builder all = ContainerFacts.newBuilder();
+                while (runs.element().container() == container) {
+                    FactRun run = runs.remove();
+                    run.next(all);
+                    runs.add(run);
+                }
+                action.accept(container, all.build());
+            }
+        }
+    }
+
+    /** The progress is deleted first, so that it never names files that are gone. */
+    void delete() throws IOException {
+        Files.deleteIfExists(progressFile());
+        DurableFiles.syncDirectory(directory);
+        for (Path file : StoreFiles.children(directory)) {
+            if (OWN_NAME.matcher(String.valueOf(file.getFileName())).matches()) {
+                StoreFiles.delete(file);
+            }
+        }
+    }
+}
