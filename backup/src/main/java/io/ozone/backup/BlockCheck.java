@@ -60,21 +60,19 @@ public final class BlockCheck {
     private final Steps steps;
     private final Findings findings;
     private final int idsInRun;
-    private final Clock clock;
     private long orphans;
     private int uncheckedContainers;
 
     public BlockCheck(Settings settings, ClusterCalls cluster, Steps steps, Findings findings) {
-        this(settings, cluster, steps, findings, IDS_IN_RUN, Clock.SYSTEM);
+        this(settings, cluster, steps, findings, IDS_IN_RUN);
     }
 
-    BlockCheck(Settings settings, ClusterCalls cluster, Steps steps, Findings findings, int idsInRun, Clock clock) {
+    BlockCheck(Settings settings, ClusterCalls cluster, Steps steps, Findings findings, int idsInRun) {
         this.settings = settings;
         this.cluster = cluster;
         this.steps = steps;
         this.findings = findings;
         this.idsInRun = idsInRun;
-        this.clock = clock;
     }
 
     /**
@@ -127,7 +125,7 @@ public final class BlockCheck {
                 .addAllIncarnations(
                         currentEpochs().stream().map(Epoch::getIncarnation).toList())
                 .build();
-        long now = clock.millis();
+        long now = Clock.SYSTEM.millis();
         Optional<CheckProgress> earlier = files.findProgress();
         if (earlier.isPresent()) {
             CheckProgress progress = earlier.get();

@@ -43,9 +43,10 @@ final class LaterChanges {
         if (histories.stream().anyMatch(one -> one.id() > history)) {
             steps.warn("The later log has a gap, whose changes can't be listed");
         }
-        int done = 0;
-        for (SegmentName name : later) {
-            Archive.unlessDamaged(() -> archive.read(name))
+        SegmentReader segments = new SegmentReader(archive, later);
+        for (int i = 0; i < later.size(); i++) {
+            SegmentName name = later.get(i);
+            segments.read(i)
                     .map(Segment::getEntriesList)
                     .ifPresentOrElse(
                             entries -> entries.stream()
@@ -53,7 +54,7 @@ final class LaterChanges {
                                     .forEach(this::note),
                             () -> steps.warn(
                                     "The later changes in " + name + " can't be listed, because the file is damaged"));
-            steps.progress("Reading later changes", ++done, later.size());
+            steps.progress("Reading later changes", i + 1, later.size());
         }
         credentials.addAll(identities.changes());
         credentials.forEach(change -> steps.warn("The restore undoes " + change));

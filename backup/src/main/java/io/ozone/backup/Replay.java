@@ -73,7 +73,7 @@ public final class Replay {
         return histories;
     }
 
-    /** @param directory for the store; its content is replaced, except for pieces that the checkpoint has too */
+    /** @param directory for the store; its content is replaced, except for what an interrupted replay has achieved */
     public <C extends MessageLite, R extends MessageLite> Result<C, R> into(
             Path directory, Function<Path, OfflineReplica<C, R>> open) throws IOException {
         for (History history : Lists.reverse(histories)) {
@@ -81,9 +81,9 @@ public final class Replay {
                     .filter(name -> name.millis() <= untilMillis)
                     .toList();
             for (CheckpointName name : Lists.reverse(candidates)) {
-                Optional<Manifest> manifest = tryFetch(name, directory);
-                if (manifest.isPresent()) {
-                    return complete(history, name, manifest.get(), open.apply(directory));
+                Optional<Result<C, R>> result = tryFrom(history, name, directory, open);
+                if (result.isPresent()) {
+                    return result.get();
                 }
             }
             if (!candidates.isEmpty()) {
@@ -101,13 +101,62 @@ public final class Replay {
                 "The backup in %s has no intact checkpoint of %s for that time", archive, group);
     }
 
-    private <C extends MessageLite, R extends MessageLite> Result<C, R> complete(
-            History history, CheckpointName name, Manifest manifest, OfflineReplica<C, R> replica) {
+    /** Empty when the checkpoint is damaged. */
+    private <C extends MessageLite, R extends MessageLite> Optional<Result<C, R>> tryFrom(
+            History history, CheckpointName name, Path directory, Function<Path, OfflineReplica<C, R>> open)
+            throws IOException {
+        Manifest manifest;
+        ReplayMark mark;
+        Optional<OfflineReplica<C, R>> interrupted;
         try {
-            if (!replica.store().applied().equals(new Applied(manifest.getTerm(), manifest.getIndex()))) {
-                throw ErrorCode.CORRUPT.failure(
-                        "%s has the state at %s", name, replica.store().applied());
+            manifest = archive.read(name);
+            mark = new ReplayMark(directory, archive, name, manifest);
+            interrupted = mark.allows(untilMillis) ? reopen(directory, open, manifest) : Optional.empty();
+            if (interrupted.isEmpty()) {
+                mark.delete();
+                CheckpointFetch.run(archive, manifest, directory, "Fetching " + group, steps);
             }
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.CORRUPT) {
+                throw e;
+            }
+            steps.warn("The checkpoint of %s can't be used: %s".formatted(time(name.millis()), e.getMessage()));
+            return Optional.empty();
+        }
+        OfflineReplica<C, R> replica = interrupted.orElseGet(() -> open.apply(directory));
+        try {
+            Applied applied = replica.store().applied();
+            if (interrupted.isEmpty() && !applied.equals(new Applied(manifest.getTerm(), manifest.getIndex()))) {
+                throw ErrorCode.CORRUPT.failure("%s has the state at %s", name, applied);
+            }
+            mark.write(untilMillis);
+            Result<C, R> result = complete(history, name, replica);
+            mark.delete();
+            return Optional.of(result);
+        } catch (IOException | RuntimeException e) {
+            replica.close();
+            if (e instanceof OzoneException failure && failure.code() == ErrorCode.CORRUPT) {
+                // The damage may be in this store, so the next attempt verifies its files.
+                mark.delete();
+            }
+            throw e;
+        }
+    }
+
+    /** Empty when the store of the interrupted replay has lost files. */
+    private static <C extends MessageLite, R extends MessageLite> Optional<OfflineReplica<C, R>> reopen(
+            Path directory, Function<Path, OfflineReplica<C, R>> open, Manifest manifest) {
+        Optional<OfflineReplica<C, R>> replica = Archive.unlessDamaged(() -> open.apply(directory));
+        // A store that has not advanced gains nothing, and a fetch verifies all of its files.
+        if (replica.isPresent() && replica.get().store().applied().index() <= manifest.getIndex()) {
+            replica.get().close();
+            return Optional.empty();
+        }
+        return replica;
+    }
+
+    private <C extends MessageLite, R extends MessageLite> Result<C, R> complete(
+            History history, CheckpointName name, OfflineReplica<C, R> replica) {
             WallTimes times = new WallTimes(archive, history);
             long reached = applyLog(history, name, times.lastIndexBefore(untilMillis), replica);
             if (group == Group.OM) {
@@ -122,10 +171,6 @@ public final class Replay {
                         .formatted(time(millis), time(reached), group));
             }
             return new Result<>(replica, history.id(), millis, newestKeyFiles());
-        } catch (RuntimeException e) {
-            replica.close();
-            throw e;
-        }
     }
 
     /** An earlier checkpoint may have a root that was replaced since, and lack a key that its log needs. */
@@ -138,20 +183,6 @@ public final class Replay {
                 .getKeyFilesList();
     }
 
-    private Optional<Manifest> tryFetch(CheckpointName name, Path directory) throws IOException {
-        try {
-            Manifest manifest = archive.read(name);
-            CheckpointFetch.run(archive, manifest, directory, "Fetching " + group, steps);
-            return Optional.of(manifest);
-        } catch (OzoneException e) {
-            if (e.code() != ErrorCode.CORRUPT) {
-                throw e;
-            }
-            steps.warn("The checkpoint of %s can't be used: %s".formatted(time(name.millis()), e.getMessage()));
-            return Optional.empty();
-        }
-    }
-
     /**
      * Returns the time of the state by its stamps. Segments may overlap, so one can stand in for a damaged other.
      *
@@ -162,10 +193,12 @@ public final class Replay {
                 history.segments().stream().mapToLong(SegmentName::last).max().orElse(-1);
         long millis = 0;
         String damage = "A file of the backup's log is missing";
-        for (SegmentName name : history.segments()) {
+        SegmentReader segments = new SegmentReader(archive, history.segments());
+        for (int i = 0; i < history.segments().size(); i++) {
+            SegmentName name = history.segments().get(i);
             long applied = replica.store().applied().index();
             if (name.last() > applied && name.first() <= applied + 1) {
-                Optional<Segment> segment = Archive.unlessDamaged(() -> archive.read(name));
+                Optional<Segment> segment = segments.read(i);
                 if (segment.isEmpty()) {
                     damage = "The file " + name + " of the backup is damaged";
                 } else if (!apply(segment.get(), leastIndex, replica)) {

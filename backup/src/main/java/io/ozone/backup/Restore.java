@@ -153,7 +153,7 @@ public final class Restore {
         }
     }
 
-    /** Deletes only what an interrupted restore has left. Its store stays, because it has the fetched pieces. */
+    /** Deletes only what an interrupted restore has left. Its store stays, because {@link Replay} continues with it. */
     private static void begin(GroupFiles files, VersionFile version, boolean staged) throws IOException {
         String store = String.valueOf(files.storeDirectory().getFileName());
         List<Path> found = Stream.concat(

@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  * they join the restored groups at their next start.
  *
  * <p>Nothing is deleted, and no peer changes anything before all are ready. The stages are only in memory, so a
- * repeated command begins anew, and saves only the fetching of files that it still has.
+ * repeated command begins anew, but with the store that the {@link StagedOm} has so far.
  */
 public final class NodeRestore {
     private final Peers peers;

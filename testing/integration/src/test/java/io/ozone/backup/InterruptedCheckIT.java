@@ -1,0 +1,232 @@
+package io.ozone.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ozone.common.time.Clock;
+import io.ozone.kv.Cursor;
+import io.ozone.om.state.OmTables;
+import io.ozone.raft.storage.StoreFiles;
+import io.ozone.wire.BlockId;
+import io.ozone.wire.backup.CheckProgress;
+import io.ozone.wire.om.DeletedBlocks;
+import io.ozone.wire.om.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullUnmarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A check that is killed, and repeated in the same directory. It commits after each container and each row. */
+@NullUnmarked
+@Timeout(120)
+final class InterruptedCheckIT {
+    private static BackedUpCluster cluster;
+    private static BlockId orphan;
+
+    @TempDir
+    Path directory;
+
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final List<String> reports = new CopyOnWriteArrayList<>();
+    private final List<Object> found = new ArrayList<>();
+
+    /** A deleted block looks orphaned while SCM has not passed its deletion on. */
+    @BeforeAll
+    static void start(@TempDir Path home) {
+        cluster = new BackedUpCluster(home.resolve("cluster"));
+        cluster.put("a", "b", "c");
+        cluster.put("deleted");
+        try (Cursor<String, Key> rows = cluster.daemons.om().node().store().reader().scan(OmTables.KEYS, null, null)) {
+            while (rows.next()) {
+                orphan = rows.value().getBlocks(0).getId();
+            }
+        }
+        cluster.closeContainers();
+        cluster.bucket.delete("deleted");
+        await().atMost(BackedUpCluster.TIMEOUT).until(() -> !hasDeletedRows("/volume/bucket/deleted"));
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private BlockCheck.Result check(BackedUpCluster of, boolean free, Predicate<String> kills) throws IOException {
+        reports.clear();
+        found.clear();
+        Steps steps = new Steps() {
+            @Override
+            public void warn(String warning) {
+                warnings.add(warning);
+            }
+
+            @Override
+            public void progress(String step, long done, long total) {
+                reports.add(step);
+                if (kills.test(step)) {
+                    throw new IllegalStateException("killed");
+                }
+            }
+        };
+        BlockCheck.Findings findings = new BlockCheck.Findings() {
+            @Override
+            public void unreadable(String name, BlockId block) {
+                found.add(name);
+            }
+
+            @Override
+            public void orphaned(BlockId block) {
+                found.add(block);
+            }
+        };
+        try (ClusterCalls calls = new ClusterCalls(of.settings)) {
+            return new BlockCheck(of.settings, calls, steps, findings, 1).run(directory, free);
+        }
+    }
+
+    private BlockCheck.Result check(boolean free) throws IOException {
+        return check(cluster, free, step -> false);
+    }
+
+    private void killAt(String step) {
+        assertThatThrownBy(() -> check(cluster, false, step::equals)).hasMessage("killed");
+    }
+
+    private void changeProgress(Consumer<CheckProgress.Builder> change) throws IOException {
+        CheckFiles files = new CheckFiles(directory, 1);
+        files.startAt(files.findProgress().orElseThrow());
+        change.accept(files.progress());
+        files.commit();
+    }
+
+    private static boolean hasDeletedRows(String prefix) {
+        try (Cursor<String, DeletedBlocks> rows =
+                cluster.daemons.om().node().store().reader().scan(OmTables.DELETED, prefix, null)) {
+            return rows.next();
+        }
+    }
+
+    /** The check reports each block before it frees that block. */
+    private void assertNothingIsFreed() {
+        assertThat(found).isEmpty();
+    }
+
+    @Test
+    void aCheckThatIsKilledInEveryStepRepeatsNoneAndFindsTheSame() throws IOException {
+        BlockCheck.Result undisturbed = check(false);
+        assertThat(found).containsExactly(orphan);
+
+        killAt("Listing blocks");
+        killAt("Fetching OM");
+        for (int key = 0; key < undisturbed.keys(); key++) {
+            killAt("Reading keys");
+            assertThat(reports).doesNotContain("Listing blocks");
+        }
+        killAt("Comparing blocks");
+        assertThat(reports).containsExactly("Comparing blocks");
+
+        assertThat(check(false)).isEqualTo(undisturbed);
+        assertThat(found).containsExactly(orphan);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    /** Listing again after the checkpoint would make orphans of the new keys. */
+    @Test
+    void keysThatAreWrittenBetweenTheAttemptsAreNeitherOrphansNorUnreadable() throws IOException {
+        for (String step : List.of("Listing blocks", "Fetching OM", "Reading keys")) {
+            killAt(step);
+            cluster.daemons.awaitWritable(BackedUpCluster.TIMEOUT);
+            cluster.put("after " + step);
+            cluster.closeContainers();
+        }
+
+        check(false);
+
+        assertThat(found).containsExactly(orphan);
+    }
+
+    @Test
+    void aCheckpointThatHasLostItsFilesFreesNothing() throws IOException {
+        killAt("Reading keys");
+        StoreFiles.delete(directory.resolve("om.db"));
+
+        assertThatThrownBy(() -> check(true)).hasMessageContaining("is not the checkpoint that was fetched");
+
+        assertNothingIsFreed();
+        check(false);
+        assertThat(found).containsExactly(orphan);
+    }
+
+    @Test
+    void aLostRunFreesNothing() throws IOException {
+        killAt("Comparing blocks");
+        int runs = new CheckFiles(directory, 1).findProgress().orElseThrow().getRuns();
+        Files.delete(directory.resolve("run-" + (runs - 1)));
+
+        assertThatThrownBy(() -> check(true)).hasMessageContaining("is missing. The next check begins anew");
+
+        assertNothingIsFreed();
+    }
+
+    /** So the progress looks when the checkpoint has come from an outdated copy of OM's directories. */
+    @Test
+    void aCheckpointThatIsBehindTheEpochOfScmFreesNothing() throws IOException {
+        killAt("Reading keys");
+        changeProgress(progress -> progress.getWitnessedBuilder().setNumber(Long.MAX_VALUE));
+
+        assertThatThrownBy(() -> check(true)).hasMessageContaining("No block is freed");
+
+        assertNothingIsFreed();
+    }
+
+    @Test
+    void anOldCheckAndOneThatIsAheadOfOmBeginAnew() throws IOException {
+        killAt("Reading keys");
+        changeProgress(progress -> progress.setBeganMillis(
+                Clock.SYSTEM.millis() - Duration.ofDays(2).toMillis()));
+        killAt("Reading keys");
+        assertThat(reports).contains("Listing blocks");
+
+        changeProgress(
+                progress -> progress.getCheckpointBuilder().getFilesBuilder().setIndex(Long.MAX_VALUE));
+        check(false);
+        assertThat(reports).contains("Listing blocks");
+    }
+
+    /** Slow, because a restored OM waits for the silence of the former one. */
+    @Test
+    @Tag("slow")
+    void theWorkOfAnotherClusterOrOfAHistoryBeforeARestoreIsDiscarded(@TempDir Path home) throws Exception {
+        try (BackedUpCluster other = new BackedUpCluster(home.resolve("cluster"))) {
+            other.put("revived");
+            other.closeContainers();
+            Archive archive = new Archive(new DirectoryDestination(home.resolve("backup")), BackedUpCluster.KEY);
+            try (Backup backup = new Backup(other.settings, archive, Steps.QUIET)) {
+                backup.update(false);
+            }
+            other.bucket.delete("revived");
+            killAt("Comparing blocks");
+
+            assertThatThrownBy(() -> check(other, true, "Comparing blocks"::equals)).hasMessage("killed");
+            assertThat(reports).contains("Listing blocks", "Fetching OM");
+            other.restoreOm(archive, home.resolve("aside"));
+
+            assertThat(check(other, true, step -> false).keys()).isEqualTo(1);
+            assertThat(found).isEmpty();
+            assertThat(warnings).filteredOn(warning -> warning.contains("another cluster or history")).hasSize(2);
+        }
+    }
+}
