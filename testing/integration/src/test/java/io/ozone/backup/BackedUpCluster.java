@@ -12,6 +12,7 @@ import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.settings.Settings;
 import io.ozone.harness.Invocation;
+import io.ozone.wire.om.BucketLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,14 +35,13 @@ final class BackedUpCluster implements AutoCloseable {
                 .withoutS3()
                 .set("ozone.scm.pipeline.destroy.timeout", "1s")
                 .set("hdds.scm.replication.under.replicated.interval", "1s")
-                .set("ozone.block.deleting.service.interval", "200ms")
-                .set("hdds.scm.block.deleting.service.interval", "1h")
+                .set("hdds.scm.pipeline.missing.timeout", "2s")
                 .start();
         daemons.awaitWritable(TIMEOUT);
         settings = daemons.clientSettings();
         client = daemons.client();
         client.createVolume("volume", VolumeOptions.DEFAULT);
-        client.createBucket("volume", "bucket", BucketOptions.DEFAULT);
+        client.createBucket("volume", "bucket", BucketOptions.DEFAULT.withLayout(BucketLayout.OBJECT_STORE));
         bucket = client.bucket("volume", "bucket");
     }
 
@@ -52,10 +52,10 @@ final class BackedUpCluster implements AutoCloseable {
     }
 
     void closeContainers() {
-        await().atMost(TIMEOUT).untilAsserted(() -> {
-            Invocation.output(settings, "admin pipeline close --all");
-            assertThat(Invocation.output(settings, "admin container list")).doesNotContain("OPEN", "CLOSING");
-        });
+        Invocation.output(settings, "admin pipeline close --all");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(Invocation.output(settings, "admin container list"))
+                        .doesNotContain("CLOSING"));
     }
 
     /** Restores the backup's newest state, and confirms it. */

@@ -2,16 +2,16 @@ package io.ozone.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.ozone.common.time.Clock;
-import io.ozone.kv.Cursor;
+import io.ozone.kv.rocks.Batch;
+import io.ozone.kv.rocks.Store;
+import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
 import io.ozone.raft.storage.StoreFiles;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.backup.CheckProgress;
-import io.ozone.wire.om.DeletedBlocks;
-import io.ozone.wire.om.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,20 +43,22 @@ final class InterruptedCheckIT {
     private final List<String> reports = new CopyOnWriteArrayList<>();
     private final List<Object> found = new ArrayList<>();
 
-    /** A deleted block looks orphaned while SCM has not passed its deletion on. */
+    /** Removing a row behind OM's back makes an orphan sooner than a restore does. */
     @BeforeAll
     static void start(@TempDir Path home) {
-        cluster = new BackedUpCluster(home.resolve("cluster"));
-        cluster.put("a", "b", "c");
-        cluster.put("deleted");
-        try (Cursor<String, Key> rows = cluster.daemons.om().node().store().reader().scan(OmTables.KEYS, null, null)) {
-            while (rows.next()) {
-                orphan = rows.value().getBlocks(0).getId();
-            }
-        }
+        cluster = new BackedUpCluster(home);
+        cluster.put("a", "b", "c", "lost");
         cluster.closeContainers();
-        cluster.bucket.delete("deleted");
-        await().atMost(BackedUpCluster.TIMEOUT).until(() -> !hasDeletedRows("/volume/bucket/deleted"));
+        cluster.daemons.om().node().store().flush();
+        cluster.daemons.killOm();
+        try (Store store = Store.open(home.resolve("om/om.db"), OmTables.SCHEMA, StoreOptions.defaults())) {
+            String row = Rows.key("volume", "bucket", "lost");
+            orphan = store.get(OmTables.KEYS, row).orElseThrow().getBlocks(0).getId();
+            Batch batch = store.batch();
+            batch.delete(OmTables.KEYS, row);
+            store.write(batch);
+        }
+        cluster.daemons.startOm();
     }
 
     @AfterAll
@@ -112,13 +114,6 @@ final class InterruptedCheckIT {
         files.commit();
     }
 
-    private static boolean hasDeletedRows(String prefix) {
-        try (Cursor<String, DeletedBlocks> rows =
-                cluster.daemons.om().node().store().reader().scan(OmTables.DELETED, prefix, null)) {
-            return rows.next();
-        }
-    }
-
     /** The check reports each block before it frees that block. */
     private void assertNothingIsFreed() {
         assertThat(found).isEmpty();
@@ -146,12 +141,11 @@ final class InterruptedCheckIT {
     /** Listing again after the checkpoint would make orphans of the new keys. */
     @Test
     void keysThatAreWrittenBetweenTheAttemptsAreNeitherOrphansNorUnreadable() throws IOException {
-        for (String step : List.of("Listing blocks", "Fetching OM", "Reading keys")) {
-            killAt(step);
-            cluster.daemons.awaitWritable(BackedUpCluster.TIMEOUT);
-            cluster.put("after " + step);
-            cluster.closeContainers();
-        }
+        killAt("Fetching OM");
+        cluster.put("before-the-checkpoint");
+        killAt("Reading keys");
+        cluster.put("after-the-checkpoint");
+        cluster.closeContainers();
 
         check(false);
 

@@ -53,7 +53,7 @@ final class LiveCheckpointIT {
                     .until(() -> oms.stream().allMatch(om -> om.notReady().isEmpty()));
             ClusterCalls calls = parts.add(new ClusterCalls(settings));
             LiveCheckpoint checkpoint = LiveCheckpoint.take(calls, Group.OM);
-            CheckpointFile file = checkpoint.files().getFirst();
+            CheckpointFile file = checkpoint.files().stream().filter(one -> one.getLength() > 0).findFirst().orElseThrow();
             ByteString before = checkpoint.read(file, 0);
 
             int leader = oms.get(0).isLeader() ? 0 : 1;
