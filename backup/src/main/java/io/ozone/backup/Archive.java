@@ -96,7 +96,7 @@ public final class Archive implements AutoCloseable {
         return new Listing(
                 History.of(group, all),
                 all.stream().filter(PIECE.asMatchPredicate()).collect(Collectors.toCollection(TreeSet::new)),
- all.stream().filter(RECEIPT.asMatchPredicate()).toList());
+                all.stream().filter(RECEIPT.asMatchPredicate()).toList());
     }
 
     /** The oldest first. */

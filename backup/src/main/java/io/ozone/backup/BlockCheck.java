@@ -170,7 +170,8 @@ public final class BlockCheck {
     private Result examine(CheckFiles files, boolean free) throws IOException {
         CheckProgress.Builder progress = files.progress();
         try (OfflineReplica<OmCommand, OmReply> om = OmRestore.open(files.store());
-                UnreadableKeys damage = new UnreadableKeys(files.unreadable(), om.store().reader(), findings)) {
+                UnreadableKeys damage =
+                        new UnreadableKeys(files.unreadable(), om.store().reader(), findings)) {
             CheckpointFiles taken = progress.getCheckpoint().getFiles();
             // RocksDB opens a directory that has lost its files as an empty store, in which every block is an orphan.
             if (!om.store().applied().equals(new Applied(taken.getTerm(), taken.getIndex()))) {

@@ -139,7 +139,8 @@ final class BlockListing {
 
     private void record(ContainerRow row, List<ReplicaListing> replicas, ContainerFacts.Builder facts) {
         List<SortedIds> indexes = replicas.stream()
-                .collect(Collectors.groupingBy(listing -> listing.replica.getReport().getReplicaIndex()))
+                .collect(Collectors.groupingBy(
+                        listing -> listing.replica.getReport().getReplicaIndex()))
                 .values()
                 .stream()
                 .map(same -> new SortedIds(same.stream().flatMapToLong(listing -> listing.segments.build())))

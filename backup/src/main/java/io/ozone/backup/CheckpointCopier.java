@@ -99,7 +99,8 @@ final class CheckpointCopier {
         Archive.Listing after = archive.list(group);
         if (!manifest.getFilesList().stream().allMatch(file -> after.pieces().containsAll(file.getPiecesList()))) {
             throw ErrorCode.NOT_READY.failure(
-                    "Pieces of %s's checkpoint were deleted while it was copied; the next attempt stores them again", group);
+                    "Pieces of %s's checkpoint were deleted while it was copied; the next attempt stores them again",
+                    group);
         }
 
         LogCopier.Position position = log.copy();
@@ -107,7 +108,8 @@ final class CheckpointCopier {
                 || !position.next().getGroupId().equals(checkpoint.getGroupId())
                 || position.next().getAfterIndex() < manifest.getIndex()) {
             throw ErrorCode.NOT_READY.failure(
-                    "The log of %s had a gap while its checkpoint was copied; the next attempt copies what has changed", group);
+                    "The log of %s had a gap while its checkpoint was copied; the next attempt copies what has changed",
+                    group);
         }
         // If another process has taken over meanwhile, it may have deleted the new pieces.
         hold.requireUnbrokenSince(before);

@@ -62,7 +62,10 @@ final class Expiry {
         // A receipt that is missing by now may have become part of a manifest that the listing lacks.
         if (knowsAllPieces && receipts.files().size() == listing.receipts().size()) {
             Parallel.forEach(
-                    listing.pieces().stream().filter(piece -> !needed.contains(piece)).toList(), archive::delete);
+                    listing.pieces().stream()
+                            .filter(piece -> !needed.contains(piece))
+                            .toList(),
+                    archive::delete);
         }
     }
 

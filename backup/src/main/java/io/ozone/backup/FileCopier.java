@@ -42,9 +42,8 @@ final class FileCopier {
                 reuse(file, usable);
             }
         }
-        Set<Long> wanted = checkpoint.files().stream()
-                .map(CheckpointFile::getIdentity)
-                .collect(Collectors.toSet());
+        Set<Long> wanted =
+                checkpoint.files().stream().map(CheckpointFile::getIdentity).collect(Collectors.toSet());
         Map<String, StoredFile> receipts = Receipts.read(archive, listing).files();
         List<String> useless = new ArrayList<>();
         for (String name : listing.receipts()) {
@@ -70,10 +69,7 @@ final class FileCopier {
     /** @param requireHold fails if another process has had the hold, and so may be deleting the new pieces */
     List<StoredFile> copy(Runnable requireHold, Steps steps) {
         List<CheckpointFile> files = checkpoint.files();
-        StepProgress progress = new StepProgress(
-                steps,
-                "Copying " + group,
-                checkpoint.bytes());
+        StepProgress progress = new StepProgress(steps, "Copying " + group, checkpoint.bytes());
         Map<String, StoredFile> byName = new ConcurrentHashMap<>();
         Parallel.forEach(files, file -> {
             StoredFile stored = byIdentity.get(file.getIdentity());

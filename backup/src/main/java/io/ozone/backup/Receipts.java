@@ -17,7 +17,8 @@ record Receipts(Map<String, StoredFile> files) {
         Map<String, StoredFile> files = new ConcurrentSkipListMap<>();
         Parallel.forEach(
                 listing.receipts(),
-                name -> Archive.unlessDamaged(() -> archive.readReceipt(name)).ifPresent(file -> files.put(name, file)));
+                name -> Archive.unlessDamaged(() -> archive.readReceipt(name))
+                        .ifPresent(file -> files.put(name, file)));
         return new Receipts(files);
     }
 }

@@ -157,20 +157,20 @@ public final class Replay {
 
     private <C extends MessageLite, R extends MessageLite> Result<C, R> complete(
             History history, CheckpointName name, OfflineReplica<C, R> replica) {
-            WallTimes times = new WallTimes(archive, history);
-            long reached = applyLog(history, name, times.lastIndexBefore(untilMillis), replica);
-            if (group == Group.OM) {
-                requireHeld(reached);
-            }
-            long stamp = Math.max(name.millis(), replica.lastTimeMillis());
-            long millis = Math.min(
-                    reached, times.completeMillis(replica.store().applied().index(), stamp));
-            if (untilMillis != NEWEST && reached - millis > NOTABLE_GAP_MILLIS) {
-                steps.warn(("The backup shows no change between %s and %s. If the clock of %s was ahead, such changes"
-                                + " are missing, and a later time restores them")
-                        .formatted(time(millis), time(reached), group));
-            }
-            return new Result<>(replica, history.id(), millis, newestKeyFiles());
+        WallTimes times = new WallTimes(archive, history);
+        long reached = applyLog(history, name, times.lastIndexBefore(untilMillis), replica);
+        if (group == Group.OM) {
+            requireHeld(reached);
+        }
+        long stamp = Math.max(name.millis(), replica.lastTimeMillis());
+        long millis =
+                Math.min(reached, times.completeMillis(replica.store().applied().index(), stamp));
+        if (untilMillis != NEWEST && reached - millis > NOTABLE_GAP_MILLIS) {
+            steps.warn(("The backup shows no change between %s and %s. If the clock of %s was ahead, such changes"
+                            + " are missing, and a later time restores them")
+                    .formatted(time(millis), time(reached), group));
+        }
+        return new Result<>(replica, history.id(), millis, newestKeyFiles());
     }
 
     /** An earlier checkpoint may have a root that was replaced since, and lack a key that its log needs. */

@@ -61,7 +61,7 @@ public final class Restore {
         return om(untilMillis, false);
     }
 
-    /** As {@link #om(long)}, into directories that only restores use. It also replaces a finished restore there. */
+    /** As {@link #om(long)}, into a directory that only restores use, and that may have the store of an earlier one. */
     public long stagedOm(long untilMillis) {
         return om(untilMillis, true);
     }
@@ -165,7 +165,8 @@ public final class Restore {
                                         .matches()))
                 .toList();
         Optional<VersionFile> stored = VersionFile.find(files.versionFile(), version.nodeType());
-        if (!staged && stored.map(earlier -> !earlier.isRestoreUnfinished()).orElse(!found.isEmpty())) {
+        boolean isEmpty = found.isEmpty() || (staged && found.equals(List.of(files.storeDirectory())));
+        if (stored.map(earlier -> !earlier.isRestoreUnfinished()).orElse(!isEmpty)) {
             throw ErrorCode.CONFIGURATION.failure(
                     "A restore needs empty directories, but there is %s. Stop the daemon, and move its directories aside:"
                             + " docs/operating/restoring.md#the-directories-of-a-daemon",

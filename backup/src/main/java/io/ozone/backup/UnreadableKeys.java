@@ -78,7 +78,11 @@ final class UnreadableKeys implements AutoCloseable {
         });
         // The stored row of a file has the id of its directory in place of the path.
         for (String bucket : damagedBuckets) {
-            forEach(new TreeReader(rows), OmTables.KEYS, bucket + "/", (path, key) -> report(() -> path, key.getBlocksList()));
+            forEach(
+                    new TreeReader(rows),
+                    OmTables.KEYS,
+                    bucket + "/",
+                    (path, key) -> report(() -> path, key.getBlocksList()));
         }
         forEach(
                 rows,

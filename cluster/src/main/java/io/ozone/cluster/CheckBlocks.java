@@ -24,7 +24,10 @@ final class CheckBlocks extends BackupActions.BackupAction {
                     "Delete the orphaned blocks. After a restore, they are the data of the keys that were written later.")
     private boolean free;
 
-    @Option(names = "--work-dir", paramLabel = "DIR", description = WorkDirectory.HELP + " With this option, a repeated command continues an interrupted check.")
+    @Option(
+            names = "--work-dir",
+            paramLabel = "DIR",
+            description = WorkDirectory.HELP + " With this option, a repeated command continues an interrupted check.")
     private Path work;
 
     @Override
@@ -68,7 +71,7 @@ final class CheckBlocks extends BackupActions.BackupAction {
                     })
                     .run(directory, free);
             steps.close();
-return result;
+            return result;
         }
     }
 }

@@ -171,7 +171,8 @@ public final class NodeRestore {
             om.moveIntoPlace();
             om.delete();
         } catch (OzoneException e) {
-            say.accept("The other peers have changed nothing. Repeat the command on all peers." + aside.describe() + om.describe());
+            say.accept("The other peers have changed nothing. Repeat the command on all peers." + aside.describe()
+                    + om.describe());
             throw e;
         }
         stage = new RestoreStage(Step.RESTORED, keptScm, stage.backupMillis(), stage.until());

@@ -42,7 +42,8 @@ final class StagedOm {
             throw ErrorCode.IO_ERROR.failure("%s can't be cleared: %s", directory, IoReason.of(e));
         }
         Settings staged = node.with(ServerSettings.METADATA_DIRS.name(), directory.toString());
-        return new Restore(staged, request.backup().get(), request.force(), request.steps()).stagedOm(request.untilMillis());
+        return new Restore(staged, request.backup().get(), request.force(), request.steps())
+                .stagedOm(request.untilMillis());
     }
 
     /** The directory with the VERSION file moves last. Keys that the node still has are at least as new. */

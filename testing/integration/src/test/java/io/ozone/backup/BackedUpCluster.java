@@ -63,7 +63,8 @@ final class BackedUpCluster implements AutoCloseable {
         daemons.killOm();
         Path home = daemons.directory().resolve("om");
         Files.move(home, aside);
-        new Restore(settings.with("ozone.metadata.dirs", home.toString()), archive, false, Steps.QUIET).om(Replay.NEWEST);
+        new Restore(settings.with("ozone.metadata.dirs", home.toString()), archive, false, Steps.QUIET)
+                .om(Replay.NEWEST);
         daemons.startOm();
         Invocation.output(settings, "admin restore confirm");
     }

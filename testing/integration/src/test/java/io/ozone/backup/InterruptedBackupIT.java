@@ -241,8 +241,7 @@ final class InterruptedBackupIT {
         assertThat(store.resolve("999999.log")).doesNotExist();
         assertThat(keysOf(OmRestore.open(store))).contains("first");
         assertThatThrownBy(() -> restore.om(Replay.NEWEST)).hasMessageContaining("needs empty directories");
-        restore.stagedOm(Replay.NEWEST);
-        assertThat(keysOf(OmRestore.open(store))).contains("first");
+        assertThatThrownBy(() -> restore.stagedOm(Replay.NEWEST)).hasMessageContaining("needs empty directories");
     }
 
     @Test

@@ -214,13 +214,16 @@ final class InterruptedCheckIT {
             other.bucket.delete("revived");
             killAt("Comparing blocks");
 
-            assertThatThrownBy(() -> check(other, true, "Comparing blocks"::equals)).hasMessage("killed");
+            assertThatThrownBy(() -> check(other, true, "Comparing blocks"::equals))
+                    .hasMessage("killed");
             assertThat(reports).contains("Listing blocks", "Fetching OM");
             other.restoreOm(archive, home.resolve("aside"));
 
             assertThat(check(other, true, step -> false).keys()).isEqualTo(1);
             assertThat(found).isEmpty();
-            assertThat(warnings).filteredOn(warning -> warning.contains("another cluster or history")).hasSize(2);
+            assertThat(warnings)
+                    .filteredOn(warning -> warning.contains("another cluster or history"))
+                    .hasSize(2);
         }
     }
 }

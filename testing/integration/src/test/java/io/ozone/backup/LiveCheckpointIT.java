@@ -24,16 +24,25 @@ import org.junit.jupiter.api.io.TempDir;
 final class LiveCheckpointIT {
     @Test
     void aCheckpointCanBeReadAfterAnElection(@TempDir Path directory) {
-        List<String> hosts = Stream.of("a", "b").map(new LoopbackNetwork()::connect).toList();
+        List<String> hosts =
+                Stream.of("a", "b").map(new LoopbackNetwork()::connect).toList();
         Settings settings = Settings.of(Map.of(
-                "ozone.scm.names", hosts.get(0),
-                "ozone.scm.http-address", "off",
-                "ozone.om.http-address", "off",
-                "ozone.om.service.ids", "service",
-                "ozone.om.nodes.service", "om0,om1",
-                "ozone.om.address.service.om0", hosts.get(0),
-                "ozone.om.address.service.om1", hosts.get(1),
-                "ozone.metadata.dirs", directory.resolve("scm").toString()));
+                "ozone.scm.names",
+                hosts.get(0),
+                "ozone.scm.http-address",
+                "off",
+                "ozone.om.http-address",
+                "off",
+                "ozone.om.service.ids",
+                "service",
+                "ozone.om.nodes.service",
+                "om0,om1",
+                "ozone.om.address.service.om0",
+                hosts.get(0),
+                "ozone.om.address.service.om1",
+                hosts.get(1),
+                "ozone.metadata.dirs",
+                directory.resolve("scm").toString()));
         try (OpenParts parts = new OpenParts()) {
             ScmServer.init(settings);
             parts.add(ScmServer.start(settings));
@@ -48,12 +57,16 @@ final class LiveCheckpointIT {
                             },
                             task -> new Thread(task).start()))
                     .toList();
-            List<OmServer> oms = starts.stream().map(start -> parts.add(start.join())).toList();
+            List<OmServer> oms =
+                    starts.stream().map(start -> parts.add(start.join())).toList();
             await().atMost(BackedUpCluster.TIMEOUT)
                     .until(() -> oms.stream().allMatch(om -> om.notReady().isEmpty()));
             ClusterCalls calls = parts.add(new ClusterCalls(settings));
             LiveCheckpoint checkpoint = LiveCheckpoint.take(calls, Group.OM);
-            CheckpointFile file = checkpoint.files().stream().filter(one -> one.getLength() > 0).findFirst().orElseThrow();
+            CheckpointFile file = checkpoint.files().stream()
+                    .filter(one -> one.getLength() > 0)
+                    .findFirst()
+                    .orElseThrow();
             ByteString before = checkpoint.read(file, 0);
 
             int leader = oms.get(0).isLeader() ? 0 : 1;
