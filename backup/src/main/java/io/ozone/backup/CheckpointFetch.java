@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Makes a directory equal to a checkpoint of the backup, on stable storage.
  *
  * <p>It keeps no record of its progress. A piece's name has the keyed hash of its content, so local bytes with that
- * hash need no fetch. That holds whatever has left them: a kill, a power failure, another checkpoint or an opened store.
+ * hash need no fetch. That holds after a kill or a power failure, and for the files of another checkpoint.
  */
 final class CheckpointFetch {
     private CheckpointFetch() {}

@@ -10,7 +10,7 @@ import java.util.Optional;
  * Decides whether the rows of a checkpoint are all that refer to the cluster's blocks.
  *
  * <p>OM refuses orphans that were found in another group or incarnation. An outdated copy of OM's directories has the
- * same group and incarnation, and answers reads. A check may fetch its checkpoint there, and continue at the real group.
+ * same group and incarnation, and answers reads. A check may fetch its rows there, and continue at the real group.
  * Only the epoch tells them apart: the current group has each epoch in its log before SCM accepts that epoch.
  */
 final class OrphanProof {
