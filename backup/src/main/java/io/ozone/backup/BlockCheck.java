@@ -39,7 +39,7 @@ import java.util.Optional;
  */
 public final class BlockCheck {
     private static final int BLOCKS_IN_COMMAND = 5_000;
-    /** 32 MB of ids. A billion blocks make about 500 runs, which one pass can merge. */
+    /** About 150 MB while they are sorted. A billion blocks make about 500 runs, which one pass can merge. */
     private static final int IDS_IN_RUN = 4 << 20;
     /** An older listing would still prove orphans, but would say little about what can be read today. */
     private static final Duration LONGEST_CHECK = Duration.ofDays(1);
@@ -76,10 +76,31 @@ public final class BlockCheck {
     }
 
     /**
-     * @param directory for this check alone; gets a copy of OM's store. It keeps the work of an interrupted check
+     * Checks the present state.
+     *
+     * @param directory for this check alone; gets a copy of OM's store. It keeps the work if the check is interrupted
      * @param free queue the orphans for deletion
      */
     public Result run(Path directory, boolean free) throws IOException {
+        return check(new CheckFiles(directory, idsInRun), Optional.empty(), free);
+    }
+
+    /** As {@link #run}, but continues an interrupted check if that is sound, and then reports on its listing. */
+    public Result resume(Path directory, boolean free) throws IOException {
+        CheckFiles files = new CheckFiles(directory, idsInRun);
+        Optional<CheckProgress> earlier = files.findProgress();
+        if (earlier.isEmpty()) {
+            steps.warn("There is no interrupted check to continue, so this check begins anew");
+        }
+        return check(files, earlier, free);
+    }
+
+    /** Whether the directory has work for {@link #resume}. */
+    public static boolean isInterrupted(Path directory) {
+        return new CheckFiles(directory, IDS_IN_RUN).hasProgress();
+    }
+
+    private Result check(CheckFiles files, Optional<CheckProgress> earlier, boolean free) throws IOException {
         BackupStatus status = cluster.status();
         if (free && status.getRestoredMillis() > 0) {
             throw ErrorCode.READ_ONLY.failure("Orphans are freed only after 'ozone admin restore confirm'");
@@ -89,9 +110,8 @@ public final class BlockCheck {
                 .equals(status.getClusterId())) {
             throw ErrorCode.WRONG_CLUSTER.failure("The OM and the SCM of the settings belong to different clusters");
         }
-        CheckFiles files = new CheckFiles(directory, idsInRun);
-        begin(files, directory);
         BlockListing listing = new BlockListing(cluster, files, steps);
+        begin(files, listing, earlier);
         listing.complete();
         if (!files.progress().hasCheckpoint()) {
             fetchCheckpoint(files, listing);
@@ -112,7 +132,7 @@ public final class BlockCheck {
         return result;
     }
 
-    private void begin(CheckFiles files, Path directory) throws IOException {
+    private void begin(CheckFiles files, BlockListing listing, Optional<CheckProgress> earlier) throws IOException {
         Updates live = cluster.feed(
                 Group.OM,
                 stub -> stub.dBUpdates(UpdatesRequest.newBuilder()
@@ -126,7 +146,6 @@ public final class BlockCheck {
                         currentEpochs().stream().map(Epoch::getIncarnation).toList())
                 .build();
         long now = Clock.SYSTEM.millis();
-        Optional<CheckProgress> earlier = files.findProgress();
         if (earlier.isPresent()) {
             CheckProgress progress = earlier.get();
             Instant began = Instant.ofEpochMilli(progress.getBeganMillis());
@@ -135,9 +154,10 @@ public final class BlockCheck {
                 steps.warn("The interrupted check was of another cluster or history of OM, so this check begins anew");
             } else if (Math.abs(now - progress.getBeganMillis()) > LONGEST_CHECK.toMillis()) {
                 steps.warn("The interrupted check of %s is too old, so this check begins anew".formatted(began));
+            } else if (!listing.hasAllDatanodesOf(progress)) {
+                steps.warn("A datanode of the interrupted check is no longer healthy, so this check begins anew");
             } else {
-                steps.warn("This continues the check of %s, and may miss later losses. To begin anew, delete %s"
-                        .formatted(began, directory));
+                steps.warn("This continues the check of %s, and may miss later losses".formatted(began));
                 files.startAt(progress);
                 return;
             }

@@ -9,13 +9,13 @@ import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.backup.CheckProgress;
-import io.ozone.wire.backup.ContainerFacts;
 import io.ozone.wire.datanode.ListBlocksReply;
 import io.ozone.wire.datanode.ListBlocksRequest;
 import io.ozone.wire.datanode.ListedBlock;
 import io.ozone.wire.scm.ContainerInfo;
 import io.ozone.wire.scm.ContainerReportRequest;
 import io.ozone.wire.scm.ContainerRow;
+import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.ListContainersReply;
 import io.ozone.wire.scm.ListContainersRequest;
 import io.ozone.wire.scm.ListDatanodesRequest;
@@ -41,6 +41,7 @@ final class BlockListing {
         final ReplicaInfo replica;
         final LongStream.Builder segments = LongStream.builder();
         final LongStream.Builder contested = LongStream.builder();
+        boolean answered;
 
         @Nullable
         OzoneException failure;
@@ -88,18 +89,28 @@ final class BlockListing {
 
     /** Called after OM's checkpoint was taken, which may refer to containers that were created meanwhile. */
     void noteLaterContainers() throws IOException {
-        forEachContainer(
-                container -> files.factsOf(container.getRow().getId(), 0).setKnownLater(true));
+        forEachContainer(container -> files.add(container.getRow().getId(), Fact.KNOWN_LATER));
+    }
+
+    /** Whether SCM still calls each datanode healthy whose blocks that check has counted. */
+    boolean hasAllDatanodesOf(CheckProgress earlier) {
+        return datanodes().stream()
+                .filter(datanode -> datanode.getHealth() == NodeHealth.HEALTHY)
+                .map(datanode -> datanode.getDatanode().getUuid())
+                .collect(Collectors.toSet())
+                .containsAll(earlier.getCountedDatanodesMap().keySet());
+    }
+
+    private long countUnhealthyDatanodes() {
+        return datanodes().stream()
+                .filter(datanode -> datanode.getHealth() != NodeHealth.HEALTHY)
+                .count();
     }
 
     /** Includes the datanodes that have not registered since SCM started. */
-    private long countUnhealthyDatanodes() {
-        return cluster
-                .scm(stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
-                .getDatanodesList()
-                .stream()
-                .filter(datanode -> datanode.getHealth() != NodeHealth.HEALTHY)
-                .count();
+    private List<DatanodeInfo> datanodes() {
+        return cluster.scm(stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
+                .getDatanodesList();
     }
 
     private void forEachContainer(ContainerAction action) throws IOException {
@@ -116,28 +127,34 @@ final class BlockListing {
 
     private void list(ContainerInfo container) {
         ContainerRow row = container.getRow();
-        ContainerFacts.Builder facts = files.factsOf(row.getId(), 0).setListed(true);
+        files.add(row.getId(), Fact.LISTED);
         if (row.getState() == ContainerState.CONTAINER_OPEN
                 || (row.getState() == ContainerState.CONTAINER_CLOSING && container.getReplicasCount() > 0)) {
-            facts.setOpen(true);
+            files.add(row.getId(), Fact.OPEN);
             return;
         }
-        facts.setClosed(row.getState() == ContainerState.CONTAINER_CLOSED);
+        if (row.getState() == ContainerState.CONTAINER_CLOSED) {
+            files.add(row.getId(), Fact.CLOSED);
+        }
         List<ReplicaListing> replicas = container.getReplicasList().stream()
                 .filter(replica -> !silent.contains(replica.getDatanode().getUuid()))
                 .map(ReplicaListing::new)
                 .toList();
         Parallel.forEach(replicas, this::ask);
         for (ReplicaListing listing : replicas) {
-            listing.contested.build().forEach(facts::addContested);
+            listing.contested.build().forEach(id -> files.add(row.getId(), Fact.CONTESTED, id));
             if (listing.failure != null) {
-                noteFailure(listing.replica, listing.failure, facts);
+                noteFailure(row, listing.replica, listing.failure);
+            }
+            if (listing.answered) {
+                files.progress()
+                        .putCountedDatanodes(listing.replica.getDatanode().getUuid(), true);
             }
         }
-        record(row, replicas, facts);
+        record(row, replicas);
     }
 
-    private void record(ContainerRow row, List<ReplicaListing> replicas, ContainerFacts.Builder facts) {
+    private void record(ContainerRow row, List<ReplicaListing> replicas) {
         List<SortedIds> indexes = replicas.stream()
                 .collect(Collectors.groupingBy(
                         listing -> listing.replica.getReport().getReplicaIndex()))
@@ -152,12 +169,11 @@ final class BlockListing {
         // Only whole blocks are orphans. Their deletion takes all segments, also when the first one is missing.
         LongStream blocks = segments.stream().filter(Segments::isLater).map(Segments::blockOf);
         new SortedIds(LongStream.concat(segments.stream(), blocks)).stream().forEach(id -> {
-            facts.addStored(id);
+            files.add(row.getId(), Fact.STORED, id);
             if (indexes.stream().filter(index -> index.contains(id)).count() < needed) {
-                facts.addIncomplete(id);
+                files.add(row.getId(), Fact.INCOMPLETE, id);
             }
         });
-        files.factsOf(row.getId(), facts.getStoredCount() + facts.getIncompleteCount() + facts.getContestedCount());
     }
 
     private void ask(ReplicaListing listing) {
@@ -169,6 +185,7 @@ final class BlockListing {
             ListBlocksReply page;
             do {
                 page = cluster.listBlocks(listing.replica.getDatanode(), request.build());
+                listing.answered = true;
                 for (ListedBlock block : page.getBlocksList()) {
                     if (!block.getDeleted() && !block.getLost()) {
                         listing.segments.add(block.getLocalId());
@@ -184,13 +201,13 @@ final class BlockListing {
         }
     }
 
-    private void noteFailure(ReplicaInfo replica, OzoneException failure, ContainerFacts.Builder facts) {
+    private void noteFailure(ContainerRow row, ReplicaInfo replica, OzoneException failure) {
         Datanode datanode = replica.getDatanode();
         if (failure.code() == ErrorCode.PERMISSION_DENIED) {
             throw failure;
         }
         if (failure.code() == ErrorCode.INVALID_STATE) {
-            facts.setOpen(true); // the replica is still open
+            files.add(row.getId(), Fact.OPEN); // the replica is still open
             return;
         }
         if (failure.code() == ErrorCode.UNREACHABLE || failure.code() == ErrorCode.TIMEOUT) {

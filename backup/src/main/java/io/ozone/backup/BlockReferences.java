@@ -73,8 +73,8 @@ final class BlockReferences {
     private void forward(String row, SharedBlock shared) {
         if (shared.hasForward()) {
             int slash = row.indexOf('/');
-            files.factsOf(Long.parseLong(row.substring(0, slash)), 1)
-                    .addForwarded(Long.parseLong(row.substring(slash + 1)));
+            long container = Long.parseLong(row.substring(0, slash));
+            files.add(container, Fact.FORWARDED, Long.parseLong(row.substring(slash + 1)));
             needSegments(shared.getForward());
         }
     }
@@ -88,11 +88,10 @@ final class BlockReferences {
     }
 
     private void needSegments(Block block) {
-        Segments.of(block).forEach(id -> files.factsOf(id.getContainerId(), 1).addNeeded(id.getLocalId()));
+        Segments.of(block).forEach(id -> files.add(id.getContainerId(), Fact.NEEDED, id.getLocalId()));
     }
 
     private void refer(Block block) {
-        files.factsOf(block.getId().getContainerId(), 1)
-                .addReferenced(block.getId().getLocalId());
+        files.add(block.getId().getContainerId(), Fact.REFERENCED, block.getId().getLocalId());
     }
 }

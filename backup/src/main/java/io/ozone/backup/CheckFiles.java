@@ -12,12 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
@@ -32,9 +29,8 @@ final class CheckFiles {
 
     private final Path directory;
     private final int idsInRun;
-    private final Map<Long, ContainerFacts.Builder> facts = new HashMap<>();
+    private final FactBuffer facts = new FactBuffer();
     private CheckProgress.Builder progress = CheckProgress.newBuilder();
-    private long ids;
 
     CheckFiles(Path directory, int idsInRun) {
         this.directory = directory;
@@ -65,9 +61,13 @@ final class CheckFiles {
         return progress.getBeganMillis() * 31 + run;
     }
 
+    boolean hasProgress() {
+        return Files.exists(progressFile());
+    }
+
     /** What an interrupted check has committed; empty also when the file is damaged. */
     Optional<CheckProgress> findProgress() throws IOException {
-        if (Files.notExists(progressFile())) {
+        if (!hasProgress()) {
             return Optional.empty();
         }
         byte[] stored = Files.readAllBytes(progressFile());
@@ -90,26 +90,27 @@ final class CheckFiles {
         return progress;
     }
 
-    /** @param count the number of ids that the caller adds */
-    ContainerFacts.Builder factsOf(long container, int count) {
-        ids += count;
-        return facts.computeIfAbsent(container, any -> ContainerFacts.newBuilder());
+    void add(long container, Fact fact, long localId) {
+        facts.add(container, fact, localId);
+    }
+
+    /** For a fact about the container itself. */
+    void add(long container, Fact fact) {
+        add(container, fact, 0);
     }
 
     /** Whether the facts in memory are due for a commit. */
     boolean isFull() {
-        // An entry of the map takes as much memory as about 40 ids.
-        return ids + 40L * facts.size() >= idsInRun;
+        return facts.size() >= idsInRun;
     }
 
     void commit() throws IOException {
-        if (!facts.isEmpty()) {
+        if (facts.size() > 0) {
             int number = progress.getRuns();
-            FactRun.write(run(number), seed(number), new TreeMap<>(facts));
+            FactRun.write(run(number), seed(number), facts);
             DurableFiles.syncDirectory(directory);
             progress.setRuns(number + 1);
             facts.clear();
-            ids = 0;
         }
         DurableFiles.replace(progressFile(), withChecksum(progress.build().toByteArray()));
     }

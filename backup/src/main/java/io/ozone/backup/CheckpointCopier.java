@@ -3,7 +3,9 @@ package io.ozone.backup;
 import com.google.common.collect.Lists;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.om.BackupStatus;
@@ -75,7 +77,7 @@ final class CheckpointCopier {
                 || hasNewKeys();
     }
 
-    /** @param full use no piece of the previous checkpoint, as after damage */
+    /** @param full as after damage: use no piece of the previous checkpoint, and no other one unread */
     void copy(boolean full) {
         long history = log.copy().history();
         BackupStatus before = hold.requireCurrent();
@@ -85,6 +87,8 @@ final class CheckpointCopier {
             writersAtLoad = hold.writers(before);
         }
         Archive.Listing listing = archive.list(group);
+        // Verifying takes long, so it comes before the checkpoint, which its member keeps only while it is read.
+        Receipts receipts = usableReceipts(before, listing, full);
         LiveCheckpoint live = LiveCheckpoint.take(cluster, group);
         NewCheckpoint checkpoint = live.taken();
         Manifest.Builder manifest = Manifest.newBuilder()
@@ -94,8 +98,8 @@ final class CheckpointCopier {
                 .setLastNumber(checkpoint.getLastNumber())
                 .addAllKeyFiles(keyFiles());
         FileCopier files = new FileCopier(archive, live);
-        files.reuse(listing, last, full);
-        manifest.addAllFiles(files.copy(() -> hold.requireUnbrokenSince(before), steps));
+        tidyUp(files.reuse(listing, last, receipts, full));
+        manifest.addAllFiles(files.copy(file -> noteStored(before, file), steps));
         Archive.Listing after = archive.list(group);
         if (!manifest.getFilesList().stream().allMatch(file -> after.pieces().containsAll(file.getPiecesList()))) {
             throw ErrorCode.NOT_READY.failure(
@@ -118,7 +122,34 @@ final class CheckpointCopier {
         archive.write(name, complete.toByteString());
         last = complete;
         lastName = name;
-        Parallel.forEach(after.receipts(), archive::delete);
+        tidyUp(after.receipts());
+    }
+
+    /** Until an upgrade is finalized, a process of the earlier release may delete the pieces that a receipt names. */
+    private static boolean allowsReceipts(BackupStatus status) {
+        return status.getClusterVersion() >= ClusterVersion.BACKUP_RECEIPTS;
+    }
+
+    private Receipts usableReceipts(BackupStatus status, Archive.Listing listing, boolean full) {
+        Receipts receipts = allowsReceipts(status) ? Receipts.read(archive, listing) : Receipts.NONE;
+        return full ? receipts.verified(archive) : receipts;
+    }
+
+    private void noteStored(BackupStatus before, StoredFile file) {
+        // If another process has had the hold, it may be deleting the new pieces.
+        hold.requireUnbrokenSince(before);
+        if (allowsReceipts(before)) {
+            archive.write(Archive.receiptName(group), file.toByteString());
+        }
+    }
+
+    /** A receipt that stays only keeps its pieces from {@link Expiry}, until a later attempt deletes it. */
+    private void tidyUp(List<String> receipts) {
+        try {
+            Parallel.forEach(receipts, archive::delete);
+        } catch (OzoneException e) {
+            steps.warn("The backup keeps files of %s that it no longer needs: %s".formatted(group, e.getMessage()));
+        }
     }
 
     /** Lets {@link Expiry} delete what interrupted attempts have stored. */

@@ -15,8 +15,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.SortedMap;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -48,17 +46,17 @@ final class FactRun implements Closeable {
     }
 
     /** @param seed begins the checksum, so that the file can't be taken for another run */
-    static void write(Path file, long seed, SortedMap<Long, ContainerFacts.Builder> facts) throws IOException {
+    static void write(Path file, long seed, FactBuffer facts) throws IOException {
         Checksum checksum = seeded(seed);
         try (FileOutputStream stored = new FileOutputStream(file.toFile())) {
             DataOutputStream out = new DataOutputStream(
                     new CheckedOutputStream(new BufferedOutputStream(stored, BUFFER_BYTES), checksum));
-            for (Map.Entry<Long, ContainerFacts.Builder> entry : facts.entrySet()) {
-                byte[] body = entry.getValue().build().toByteArray();
-                writeHeader(out, checksum, entry.getKey(), body.length);
+            facts.forEachContainer((container, all) -> {
+                byte[] body = all.toByteArray();
+                writeHeader(out, checksum, container, body.length);
                 out.write(body);
                 out.writeInt((int) checksum.getValue());
-            }
+            });
             writeHeader(out, checksum, END, 0);
             out.flush();
             stored.getFD().sync();

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** One attempt to store the files of a checkpoint. Its {@link Receipts} let a later attempt skip the complete files. */
@@ -29,11 +30,13 @@ final class FileCopier {
     }
 
     /**
-     * Notes what need not be stored again. Deletes the other receipts, so that failing attempts don't pile up pieces.
+     * Notes what need not be stored again. The last checkpoint goes first, because a receipt that could not be deleted
+     * may name damaged pieces which a full checkpoint has replaced.
      *
      * @param full use no piece of the last checkpoint
+     * @return the listed receipts that are of no use
      */
-    void reuse(Archive.Listing listing, Manifest last, boolean full) {
+    List<String> reuse(Archive.Listing listing, Manifest last, Receipts receipts, boolean full) {
         Set<String> usable = new HashSet<>(listing.pieces());
         for (StoredFile file : last.getFilesList()) {
             if (full) {
@@ -42,32 +45,33 @@ final class FileCopier {
                 reuse(file, usable);
             }
         }
-        Set<Long> wanted =
-                checkpoint.files().stream().map(CheckpointFile::getIdentity).collect(Collectors.toSet());
-        Map<String, StoredFile> receipts = Receipts.read(archive, listing).files();
+        Set<Long> wanted = checkpoint.files().stream()
+                .map(CheckpointFile::getIdentity)
+                .filter(identity -> !byIdentity.containsKey(identity))
+                .collect(Collectors.toSet());
         List<String> useless = new ArrayList<>();
         for (String name : listing.receipts()) {
-            StoredFile file = receipts.get(name);
+            StoredFile file = receipts.files().get(name);
             if (file != null && wanted.contains(file.getIdentity()) && usable.containsAll(file.getPiecesList())) {
                 reuse(file, usable);
             } else {
                 useless.add(name);
             }
         }
-        Parallel.forEach(useless, archive::delete);
+        return useless;
     }
 
     private void reuse(StoredFile file, Set<String> usable) {
         file.getPiecesList().stream()
                 .filter(usable::contains)
-                .forEach(piece -> piecesByHash.put(Archive.hashOfPiece(piece), piece));
+                .forEach(piece -> piecesByHash.putIfAbsent(Archive.hashOfPiece(piece), piece));
         if (file.getIdentity() != 0 && usable.containsAll(file.getPiecesList())) {
             byIdentity.put(file.getIdentity(), file);
         }
     }
 
-    /** @param requireHold fails if another process has had the hold, and so may be deleting the new pieces */
-    List<StoredFile> copy(Runnable requireHold, Steps steps) {
+    /** @param onStored hears of each table file whose pieces this attempt has stored */
+    List<StoredFile> copy(Consumer<StoredFile> onStored, Steps steps) {
         List<CheckpointFile> files = checkpoint.files();
         StepProgress progress = new StepProgress(steps, "Copying " + group, checkpoint.bytes());
         Map<String, StoredFile> byName = new ConcurrentHashMap<>();
@@ -76,8 +80,7 @@ final class FileCopier {
             if (stored == null) {
                 stored = copy(file);
                 if (file.getIdentity() != 0) {
-                    requireHold.run();
-                    archive.write(Archive.receiptName(group), stored.toByteString());
+                    onStored.accept(stored);
                 }
             }
             byName.put(file.getName(), stored);

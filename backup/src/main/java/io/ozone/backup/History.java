@@ -73,6 +73,11 @@ public record History(long id, List<CheckpointName> checkpoints, List<SegmentNam
         return Long.parseLong(name.group(part));
     }
 
+    /** The last entry of the log; -1 without segments. */
+    long lastIndex() {
+        return segments.stream().mapToLong(SegmentName::last).max().orElse(-1);
+    }
+
     /** The time of the newest state. */
     public long endMillis() {
         return LongStream.concat(

@@ -1,6 +1,7 @@
 package io.ozone.backup;
 
 import io.ozone.wire.backup.StoredFile;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -13,6 +14,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * @param files by the names of their receipts, without the receipts that are damaged or missing
  */
 record Receipts(Map<String, StoredFile> files) {
+    static final Receipts NONE = new Receipts(Map.of());
+
     static Receipts read(Archive archive, Archive.Listing listing) {
         Map<String, StoredFile> files = new ConcurrentSkipListMap<>();
         Parallel.forEach(
@@ -20,5 +23,20 @@ record Receipts(Map<String, StoredFile> files) {
                 name -> Archive.unlessDamaged(() -> archive.readReceipt(name))
                         .ifPresent(file -> files.put(name, file)));
         return new Receipts(files);
+    }
+
+    /** Reads the pieces, and leaves out each file with a damaged one. */
+    Receipts verified(Archive archive) {
+        Map<String, StoredFile> intact = new ConcurrentSkipListMap<>();
+        Parallel.forEach(List.copyOf(files.entrySet()), receipt -> {
+            if (receipt.getValue().getPiecesList().stream().allMatch(piece -> isIntact(archive, piece))) {
+                intact.put(receipt.getKey(), receipt.getValue());
+            }
+        });
+        return new Receipts(intact);
+    }
+
+    private static boolean isIntact(Archive archive, String piece) {
+        return Archive.unlessDamaged(() -> archive.readFile(piece)).isPresent();
     }
 }

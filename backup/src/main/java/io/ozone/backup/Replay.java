@@ -111,7 +111,7 @@ public final class Replay {
         try {
             manifest = archive.read(name);
             mark = new ReplayMark(directory, archive, name, manifest);
-            interrupted = mark.allows(untilMillis) ? reopen(directory, open, manifest) : Optional.empty();
+            interrupted = mark.allows(untilMillis) ? reopen(directory, open, manifest, history) : Optional.empty();
             if (interrupted.isEmpty()) {
                 mark.delete();
                 CheckpointFetch.run(archive, manifest, directory, "Fetching " + group, steps);
@@ -143,12 +143,14 @@ public final class Replay {
         }
     }
 
-    /** Empty when the store of the interrupted replay has lost files. */
+    /** Empty when the store of the interrupted replay has lost files, or is not a state of this history. */
     private static <C extends MessageLite, R extends MessageLite> Optional<OfflineReplica<C, R>> reopen(
-            Path directory, Function<Path, OfflineReplica<C, R>> open, Manifest manifest) {
+            Path directory, Function<Path, OfflineReplica<C, R>> open, Manifest manifest, History history) {
         Optional<OfflineReplica<C, R>> replica = Archive.unlessDamaged(() -> open.apply(directory));
+        long index = replica.map(found -> found.store().applied().index()).orElse(-1L);
         // A store that has not advanced gains nothing, and a fetch verifies all of its files.
-        if (replica.isPresent() && replica.get().store().applied().index() <= manifest.getIndex()) {
+        // One beyond the log has its entries from a later copy of the backup.
+        if (replica.isPresent() && (index <= manifest.getIndex() || index > history.lastIndex())) {
             replica.get().close();
             return Optional.empty();
         }
@@ -189,8 +191,7 @@ public final class Replay {
      * @param leastIndex the entries up to it are applied whatever their stamps are
      */
     private long applyLog(History history, CheckpointName checkpoint, long leastIndex, OfflineReplica<?, ?> replica) {
-        long end =
-                history.segments().stream().mapToLong(SegmentName::last).max().orElse(-1);
+        long end = history.lastIndex();
         long millis = 0;
         String damage = "A file of the backup's log is missing";
         SegmentReader segments = new SegmentReader(archive, history.segments());

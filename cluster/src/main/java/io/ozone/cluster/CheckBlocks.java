@@ -24,14 +24,20 @@ final class CheckBlocks extends BackupActions.BackupAction {
                     "Delete the orphaned blocks. After a restore, they are the data of the keys that were written later.")
     private boolean free;
 
-    @Option(
-            names = "--work-dir",
-            paramLabel = "DIR",
-            description = WorkDirectory.HELP + " With this option, a repeated command continues an interrupted check.")
+    @Option(names = "--work-dir", paramLabel = "DIR", description = WorkDirectory.HELP)
     private Path work;
+
+    @Option(
+            names = "--continue",
+            description = "Continue the interrupted check in --work-dir. The result may miss losses since that check"
+                    + " began, so don't give up a disk because of it.")
+    private boolean resume;
 
     @Override
     void run(ShownSteps steps) throws IOException {
+        if (resume && work == null) {
+            throw ErrorCode.INVALID_ARGUMENT.failure("--continue needs the --work-dir of the interrupted check");
+        }
         BlockCheck.Result result;
         if (work == null) {
             try (WorkDirectory directory = new WorkDirectory(null)) {
@@ -39,7 +45,7 @@ final class CheckBlocks extends BackupActions.BackupAction {
             }
         } else {
             try (CheckDirectory directory = CheckDirectory.below(work)) {
-                result = check(directory.path(), steps);
+                result = checkResumably(directory.path(), steps);
             }
         }
         note(
@@ -55,21 +61,34 @@ final class CheckBlocks extends BackupActions.BackupAction {
         }
     }
 
+    private BlockCheck.Result checkResumably(Path directory, ShownSteps steps) throws IOException {
+        // A process that is killed can't say this at its end.
+        note("If this check is interrupted, repeat it with --continue, or delete %s.", directory);
+        try {
+            return check(directory, steps);
+        } catch (IOException | RuntimeException e) {
+            if (BlockCheck.isInterrupted(directory)) {
+                steps.warn("The check is not complete. Repeat it with --continue, or delete " + directory);
+            }
+            throw e;
+        }
+    }
+
     private BlockCheck.Result check(Path directory, ShownSteps steps) throws IOException {
         try (ClusterCalls cluster = new ClusterCalls(settings());
                 Output.Rows rows = output().rows("finding", "container", "localId", "key")) {
-            BlockCheck.Result result = new BlockCheck(settings(), cluster, steps, new BlockCheck.Findings() {
-                        @Override
-                        public void unreadable(String name, BlockId block) {
-                            rows.add("UNREADABLE", block.getContainerId(), block.getLocalId(), name);
-                        }
+            BlockCheck check = new BlockCheck(settings(), cluster, steps, new BlockCheck.Findings() {
+                @Override
+                public void unreadable(String name, BlockId block) {
+                    rows.add("UNREADABLE", block.getContainerId(), block.getLocalId(), name);
+                }
 
-                        @Override
-                        public void orphaned(BlockId block) {
-                            rows.add("ORPHANED", block.getContainerId(), block.getLocalId(), null);
-                        }
-                    })
-                    .run(directory, free);
+                @Override
+                public void orphaned(BlockId block) {
+                    rows.add("ORPHANED", block.getContainerId(), block.getLocalId(), null);
+                }
+            });
+            BlockCheck.Result result = resume ? check.resume(directory, free) : check.run(directory, free);
             steps.close();
             return result;
         }

@@ -38,6 +38,9 @@ public final class ClusterVersion {
     /** The same version adds remotes and mirrors. */
     public static final int MIRRORS = PROVISIONING;
 
+    /** The same version lets a backup continue an interrupted checkpoint. */
+    public static final int BACKUP_RECEIPTS = PROVISIONING;
+
     /** The lowest version at which this release serves. A cluster below it activates it when all daemons are new. */
     public static final int OLDEST = BACKUPS;
 

@@ -118,6 +118,7 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
                 .setRestoredMillis(DeletionHolds.restoredMillis(rows))
                 .setReadOnly(rows.contains(OmTables.META, OmTables.READ_ONLY))
                 .setTimeMillis(node.timeMillis())
+                .setClusterVersion(node.version())
                 .build();
     }
 

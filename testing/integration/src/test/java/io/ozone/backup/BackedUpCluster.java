@@ -11,6 +11,7 @@ import io.ozone.client.PutOptions;
 import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.harness.Invocation;
 import io.ozone.wire.om.BucketLayout;
 import java.io.IOException;
@@ -29,10 +30,15 @@ final class BackedUpCluster implements AutoCloseable {
     private final OzoneClient client;
 
     BackedUpCluster(Path directory) {
+        this(directory, ClusterVersion.LATEST);
+    }
+
+    BackedUpCluster(Path directory, int version) {
         daemons = EmbeddedCluster.at(directory)
                 .datanodes(1)
                 .ephemeralPorts()
                 .withoutS3()
+                .set("ozone.scm.initial.cluster.version", Integer.toString(version))
                 .set("ozone.scm.pipeline.destroy.timeout", "1s")
                 .set("hdds.scm.replication.under.replicated.interval", "1s")
                 .set("hdds.scm.pipeline.missing.timeout", "2s")

@@ -24,7 +24,7 @@ final class CheckFilesTest {
         Random random = new Random(1);
         for (long id = 0; id < count; id++) {
             long container = 1 + random.nextInt(5);
-            files.factsOf(container, 1).addNeeded(id);
+            files.add(container, Fact.NEEDED, id);
             expected.computeIfAbsent(container, any -> new ArrayList<>()).add(id);
             if (files.isFull()) {
                 files.commit();
@@ -41,11 +41,11 @@ final class CheckFilesTest {
 
     @Test
     void theMergeGivesEachContainerOnceWithAllThatWasCommitted(@TempDir Path directory) throws IOException {
-        CheckFiles killed = new CheckFiles(directory, 300);
+        CheckFiles killed = new CheckFiles(directory, 150);
         Map<Long, List<Long>> expected = fill(killed, 1000);
-        killed.factsOf(1, 1).addNeeded(-1);
+        killed.add(1, Fact.NEEDED, -1);
 
-        CheckFiles files = new CheckFiles(directory, 300);
+        CheckFiles files = new CheckFiles(directory, 150);
         files.startAt(files.findProgress().orElseThrow());
         Map<Long, List<Long>> merged = new LinkedHashMap<>();
         merge(files, merged);
@@ -55,8 +55,23 @@ final class CheckFilesTest {
     }
 
     @Test
+    void theNumberOfRunsDoesNotDependOnTheNumberOfContainers(@TempDir Path directory) throws IOException {
+        CheckFiles files = new CheckFiles(directory, 40_000);
+        int count = 120_000;
+        for (long id = 0; id < count; id++) {
+            files.add(id % 2000, Fact.NEEDED, id);
+            if (files.isFull()) {
+                files.commit();
+            }
+        }
+
+        assertThat(files.progress().getRuns()).isEqualTo(3);
+        assertThat(Files.size(directory.resolve("run-0"))).isLessThan(10 * 40_000);
+    }
+
+    @Test
     void aRunThatIsCutOrChangedAnywhereNeverGivesAPartOfAContainer(@TempDir Path directory) throws IOException {
-        CheckFiles files = new CheckFiles(directory, 150);
+        CheckFiles files = new CheckFiles(directory, 7);
         Map<Long, List<Long>> expected = fill(files, 20);
         Path run = directory.resolve("run-1");
         byte[] intact = Files.readAllBytes(run);

@@ -2,10 +2,13 @@ package io.ozone.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.protobuf.ByteString;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Cursor;
 import io.ozone.om.OmRestore;
 import io.ozone.om.state.OmTables;
@@ -13,6 +16,7 @@ import io.ozone.raft.state.OfflineReplica;
 import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.raft.CheckpointFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 final class InterruptedBackupIT {
     private static final Predicate<String> MANIFEST = call -> call.matches("put om/\\d+/checkpoint.*");
+    private static final Predicate<String> RECEIPT_DELETION = call -> call.matches("delete .*receipt.*");
     private static BackedUpCluster cluster;
 
     @TempDir
@@ -155,7 +160,8 @@ final class InterruptedBackupIT {
 
     @Test
     void aFullCheckpointContinuesButTakesNoOldPieceFromAReceipt() throws Exception {
-        backUpUntil(call -> call.startsWith("delete") && call.contains("receipt"), false);
+        destination.fails = RECEIPT_DELETION;
+        backUp(false);
         List<String> old = piecesOf(lastFiles());
         destination.calls.clear();
         backUpUntil(MANIFEST, true);
@@ -164,6 +170,74 @@ final class InterruptedBackupIT {
         backUp(true);
 
         assertThat(piecesOf(lastFiles())).doesNotContainAnyElementsOf(old).containsAnyElementsOf(interrupted);
+    }
+
+    @Test
+    void aFullCheckpointTakesNoDamagedPieceFromAReceipt() throws Exception {
+        backUpUntil(MANIFEST, false);
+        destination.pieces("put").forEach(piece -> destination.put(piece, new byte[100]));
+
+        backUp(true);
+
+        assertThat(Verification.of(archive, Steps.QUIET).problems()).isEmpty();
+    }
+
+    @Test
+    void aDestinationThatRefusesDeletesStillGetsCheckpoints() {
+        for (int count = 1; count <= 2; count++) {
+            destination.fails = call -> call.startsWith("delete");
+            // Only the expiry may fail.
+            catchThrowable(() -> backUp(true));
+
+            for (Group group : Group.values()) {
+                assertThat(archive.histories(group).getLast().checkpoints()).hasSize(count);
+            }
+        }
+    }
+
+    @Test
+    void receiptsThatCannotBeDeletedBringNoDamageBackAfterAFullCheckpoint() throws Exception {
+        // The first table files of a new store are compacted at once.
+        backUp(false);
+        destination.fails = RECEIPT_DELETION;
+        backUp(true);
+        List<String> damaged = piecesOf(lastFiles());
+        damaged.forEach(piece -> destination.put(piece, new byte[100]));
+        List<String> stuck = archive.list(Group.OM).receipts();
+        destination.fails = call -> stuck.stream().anyMatch(receipt -> call.equals("delete " + receipt));
+        backUp(true);
+        destination.calls.clear();
+
+        Settings alwaysDue = cluster.settings.with(BackupSettings.CHECKPOINT_INTERVAL, "0s");
+        try (Backup backup = new Backup(alwaysDue, archive, Steps.QUIET)) {
+            backup.update(false);
+        }
+
+        assertThat(destination.calls).anyMatch(MANIFEST);
+        assertThat(piecesOf(lastFiles())).doesNotContainAnyElementsOf(damaged);
+    }
+
+    /** The earlier release ignores receipts, and may be deleting their pieces. */
+    @Test
+    void receiptsAreNeitherUsedNorWrittenBeforeAnUpgradeIsFinalized(@TempDir Path home) throws Exception {
+        try (BackedUpCluster earlier = new BackedUpCluster(home, ClusterVersion.BACKUPS);
+                ClusterCalls calls = new ClusterCalls(earlier.settings)) {
+            StoredFile.Builder receipt = StoredFile.newBuilder().addPieces(Archive.pieceName(Group.OM, "0".repeat(32)));
+            archive.write(receipt.getPieces(0), ByteString.EMPTY);
+            for (CheckpointFile file : LiveCheckpoint.take(calls, Group.OM).files()) {
+                archive.write(
+                        Archive.receiptName(Group.OM),
+                        receipt.setIdentity(file.getIdentity()).build().toByteString());
+            }
+            destination.calls.clear();
+
+            try (Backup backup = new Backup(earlier.settings, archive, Steps.QUIET)) {
+                backup.update(false);
+            }
+
+            assertThat(piecesOf(lastFiles())).doesNotContain(receipt.getPieces(0));
+            assertThat(destination.calls).noneMatch(call -> call.matches("put .*receipt.*"));
+        }
     }
 
     /** A successor deletes the receipts when it has written its manifest, which the stalled process has not listed. */
@@ -264,6 +338,20 @@ final class InterruptedBackupIT {
         replayUntilTheLogIsApplied();
         Files.delete(directory.resolve("replayed/CURRENT"));
         assertThat(replay(Replay.NEWEST)).contains("first", "in-the-log");
+    }
+
+    @Test
+    void aReplayFromAnOlderCopyOfTheBackupKeepsNoLaterEntry() throws Exception {
+        backUp(false);
+        List<History.SegmentName> older = archive.histories(Group.OM).getLast().segments();
+        cluster.put("after-the-copy");
+        backUp(false);
+        replayUntilTheLogIsApplied();
+        archive.histories(Group.OM).getLast().segments().stream()
+                .filter(segment -> !older.contains(segment))
+                .forEach(archive::delete);
+
+        assertThat(replay(Replay.NEWEST)).contains("first").doesNotContain("after-the-copy");
     }
 
     private void replayUntilTheLogIsApplied() {

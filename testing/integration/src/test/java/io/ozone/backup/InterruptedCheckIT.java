@@ -3,6 +3,8 @@ package io.ozone.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ozone.cluster.Main;
+import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.rocks.Batch;
 import io.ozone.kv.rocks.Store;
@@ -13,6 +15,7 @@ import io.ozone.raft.storage.StoreFiles;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.backup.CheckProgress;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A check that is killed, and repeated in the same directory. It commits after each container and each row. */
+/** A check that is killed, and continued in the same directory. It commits after each container and each row. */
 @NullUnmarked
 @Timeout(120)
 final class InterruptedCheckIT {
@@ -95,7 +98,7 @@ final class InterruptedCheckIT {
             }
         };
         try (ClusterCalls calls = new ClusterCalls(of.settings)) {
-            return new BlockCheck(of.settings, calls, steps, findings, 1).run(directory, free);
+            return new BlockCheck(of.settings, calls, steps, findings, 1).resume(directory, free);
         }
     }
 
@@ -198,6 +201,73 @@ final class InterruptedCheckIT {
                 progress -> progress.getCheckpointBuilder().getFilesBuilder().setIndex(Long.MAX_VALUE));
         check(false);
         assertThat(reports).contains("Listing blocks");
+    }
+
+    @Test
+    void aRepeatedCommandListsAgainUnlessItIsToldToContinue(@TempDir Path home) throws Exception {
+        try (BackedUpCluster other = new BackedUpCluster(home)) {
+            String work = useTheDirectoryOfTheCommand();
+            interruptAfterTheListing(other);
+            other.daemons.killDatanode(0);
+
+            assertThat(command(other, work)).contains("Unreadable: 1");
+        }
+    }
+
+    @Test
+    void theCommandContinuesOnRequestAndSaysSoWhenItFails() throws Exception {
+        String work = useTheDirectoryOfTheCommand();
+        killAt("Listing blocks");
+        Path obstacle = Files.createDirectories(directory.resolve("run-1"));
+
+        assertThat(command(cluster, work, "--continue"))
+                .contains("This continues the check", "The check is not complete. Repeat it with --continue");
+
+        Files.delete(obstacle);
+        assertThat(command(cluster, work, "--continue"))
+                .contains("This continues the check", "Unreadable: 0")
+                .doesNotContain("The check is not complete");
+        assertThat(command(cluster, "--continue")).contains("--continue needs");
+    }
+
+    /** Returns the option that makes the command use it. */
+    private String useTheDirectoryOfTheCommand() throws IOException {
+        String option = "--work-dir=" + directory;
+        directory = directory.resolve("ozone-backup-check");
+        PrivateDirectories.createMissing(directory);
+        return option;
+    }
+
+    /** All output of {@code ozone backup check}, which runs only as a process of its own. */
+    private static String command(BackedUpCluster of, String... options) throws IOException, InterruptedException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> words = new ArrayList<>(
+                List.of(java, "-cp", System.getProperty("java.class.path"), Main.class.getName(), "backup", "check"));
+        words.addAll(List.of(options));
+        of.settings.given().forEach((name, value) -> words.addAll(List.of("-D", name + "=" + value)));
+        Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        process.waitFor();
+        return output;
+    }
+
+    @Test
+    void aCheckBeginsAnewWhenADatanodeOfItsListingIsGone(@TempDir Path home) throws IOException {
+        try (BackedUpCluster other = new BackedUpCluster(home)) {
+            interruptAfterTheListing(other);
+            other.daemons.killDatanode(0);
+            // A new SCM knows at once that the datanode is absent.
+            other.daemons.killScm();
+            other.daemons.startScm();
+
+            assertThat(check(other, false, step -> false).unreadable()).isEqualTo(1);
+        }
+    }
+
+    private void interruptAfterTheListing(BackedUpCluster of) {
+        of.put("key");
+        of.closeContainers();
+        assertThatThrownBy(() -> check(of, false, "Reading keys"::equals)).hasMessage("killed");
     }
 
     /** Slow, because a restored OM waits for the silence of the former one. */
