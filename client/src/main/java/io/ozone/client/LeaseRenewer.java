@@ -1,5 +1,7 @@
 package io.ozone.client;
 
+import java.util.Set;
+
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.RenewLeasesQuery;
 import io.ozone.wire.om.RenewedLeases;
@@ -26,6 +28,9 @@ final class LeaseRenewer {
 
     private final Map<Long, OmCalls> held = new ConcurrentHashMap<>();
     private final Map<Long, KeySession> watched = new ConcurrentHashMap<>();
+
+    /** The groups whose answers are awaited. */
+    private final Set<String> renewing = ConcurrentHashMap.newKeySet();
     /** 0 = OM has not told it yet. */
     private volatile long periodMillis;
 
@@ -34,7 +39,7 @@ final class LeaseRenewer {
     /** Returns a new lease, which is renewed until it is released. */
     long acquire(OmCalls om) {
         if (periodMillis == 0) {
-            renew(om);
+            renew(om, OmGroups.ROOT);
         }
         return hold(om);
     }
@@ -43,9 +48,7 @@ final class LeaseRenewer {
         long lease = UUID.randomUUID().getLeastSignificantBits();
         held.put(lease, om);
         if (thread == null) {
-            thread = new Thread(this::run, "ozone-leases");
-            thread.setDaemon(true);
-            thread.start();
+            thread = start(this::run);
         }
         return lease;
     }
@@ -71,11 +74,7 @@ final class LeaseRenewer {
     private void run() {
         do {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(periodMillis) / RENEWALS_IN_PERIOD);
-            try {
-                held.values().stream().findAny().ifPresent(this::renew);
-            } catch (RuntimeException e) {
-                LOG.debug("The leases of open files were not renewed", e);
-            }
+            held.values().stream().findAny().ifPresent(this::renewEverywhere);
         } while (isNeeded());
     }
 
@@ -86,7 +85,35 @@ final class LeaseRenewer {
         return thread != null;
     }
 
-    private void renew(OmCalls om) {
+    /** An idle writer does not notice that its bucket has moved. No silent group may delay the others. */
+    private void renewEverywhere(OmCalls om) {
+        List<String> groups = new ArrayList<>(om.otherGroups());
+        if (groups.isEmpty()) {
+            tryRenew(om, OmGroups.ROOT);
+            return;
+        }
+        groups.add(OmGroups.ROOT);
+        groups.stream().filter(renewing::add).forEach(group -> start(() -> tryRenew(om, group)));
+    }
+
+    private static Thread start(Runnable work) {
+        Thread started = new Thread(work, "ozone-leases");
+        started.setDaemon(true);
+        started.start();
+        return started;
+    }
+
+    private void tryRenew(OmCalls om, String group) {
+        try {
+            renew(om, group);
+        } catch (RuntimeException e) {
+            LOG.debug("The leases of open files were not renewed", e);
+        } finally {
+            renewing.remove(group);
+        }
+    }
+
+    private void renew(OmCalls om, String group) {
         RenewLeasesQuery.Builder query = RenewLeasesQuery.newBuilder().addAllLeases(held.keySet());
         List<KeySession> sessions = new ArrayList<>(watched.values());
         // OM checks only so many, so they take turns.
@@ -96,7 +123,7 @@ final class LeaseRenewer {
                 .limit(MAX_CHECKED_WRITERS)
                 .forEach(query::addGrowing);
         RenewedLeases renewed =
-                om.queryLeader(OmQuery.newBuilder().setRenewLeases(query)).getLeases();
+                om.queryGroup(group, OmQuery.newBuilder().setRenewLeases(query), false).getLeases();
         periodMillis = renewed.getPeriodMillis();
         renewed.getDoubtfulList().stream()
                 .map(watched::get)

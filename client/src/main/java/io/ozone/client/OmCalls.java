@@ -1,5 +1,15 @@
 package io.ozone.client;
 
+import io.ozone.common.peers.BucketCalls;
+import io.ozone.wire.om.BucketPlace;
+import io.ozone.wire.om.FindBucketQuery;
+import io.ozone.wire.om.GroupState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import io.ozone.wire.om.OmGroup;
+import io.ozone.wire.om.Route;
+
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -39,13 +49,7 @@ final class OmCalls {
         GATEWAY_FOR_USER
     }
 
-    private final LeaderCalls peers;
-    /** The same peers with a short timeout, for calls whose failure the caller can work around. */
-    private final LeaderCalls briefPeers;
-
-    /** For queries, when followers may answer them. Their answers are as current as the leader's. */
-    private final Optional<LeaderCalls> anyPeer;
-
+    private final OmRoutes routes;
     private final String user;
     private final RequestOrigin origin;
     private final Kind kind;
@@ -58,16 +62,12 @@ final class OmCalls {
     private record Client(ByteString id, AtomicLong callIds, AtomicInteger version, Supplier<String> ownDatanode) {}
 
     OmCalls(
-            LeaderCalls peers,
-            LeaderCalls briefPeers,
-            Optional<LeaderCalls> anyPeer,
+            OmRoutes routes,
             String user,
             SecureRandom random,
             Supplier<String> ownDatanode) {
         this(
-                peers,
-                briefPeers,
-                anyPeer,
+                routes,
                 user,
                 RequestOrigin.NONE,
                 Kind.CLIENT,
@@ -78,9 +78,7 @@ final class OmCalls {
     }
 
     private OmCalls(
-            LeaderCalls peers,
-            LeaderCalls briefPeers,
-            Optional<LeaderCalls> anyPeer,
+            OmRoutes routes,
             String user,
             RequestOrigin origin,
             Kind kind,
@@ -88,9 +86,7 @@ final class OmCalls {
             long bucketId,
             MirrorWrite mirror,
             Client client) {
-        this.peers = peers;
-        this.briefPeers = briefPeers;
-        this.anyPeer = anyPeer;
+        this.routes = routes;
         this.user = user;
         this.origin = origin;
         this.kind = kind;
@@ -102,9 +98,7 @@ final class OmCalls {
 
     OmCalls as(String other) {
         return new OmCalls(
-                peers,
-                briefPeers,
-                anyPeer,
+                routes,
                 other,
                 origin,
                 kind == Kind.CLIENT ? kind : Kind.GATEWAY_FOR_USER,
@@ -116,15 +110,13 @@ final class OmCalls {
 
     /** The same calls, whose commands also name the request that they are made for. */
     OmCalls madeFor(RequestOrigin request) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, request, kind, baseGeneration, bucketId, mirror, client);
+        return new OmCalls(routes, user, request, kind, baseGeneration, bucketId, mirror, client);
     }
 
     /** The same calls, as those of a gateway. Only gateways use OM's lane, which has a thread for each connection. */
     OmCalls ofGateway(Shortcut lane) {
         return new OmCalls(
-                peers.preferring(lane),
-                briefPeers.preferring(lane),
-                anyPeer.map(any -> any.preferring(lane)),
+                routes.preferring(lane),
                 user,
                 origin,
                 Kind.GATEWAY,
@@ -136,17 +128,17 @@ final class OmCalls {
 
     /** The same calls, whose commands hold only for this generation of their key. */
     OmCalls basedOn(long generation) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, generation, bucketId, mirror, client);
+        return new OmCalls(routes, user, origin, kind, generation, bucketId, mirror, client);
     }
 
     /** The same calls, which hold only for the bucket with this id. */
     OmCalls boundTo(long id) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, baseGeneration, id, mirror, client);
+        return new OmCalls(routes, user, origin, kind, baseGeneration, id, mirror, client);
     }
 
     /** The same calls, as those of the gateway that copies into a mirror. */
     OmCalls mirroring(MirrorWrite write) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, baseGeneration, bucketId, write, client);
+        return new OmCalls(routes, user, origin, kind, baseGeneration, bucketId, write, client);
     }
 
     /** The active cluster version. OM is asked until it is the latest, because a version is never lowered. */
@@ -179,28 +171,80 @@ final class OmCalls {
     }
 
     OmReply submit(OmCommand.Builder command) {
-        return submit(peers, command);
+        return submit(OmLeader::patient, command);
     }
 
     /** Retries only for {@code ozone.client.allocate.timeout}. */
     OmReply submitBriefly(OmCommand.Builder command) {
-        return submit(briefPeers, command);
+        return submit(OmLeader::brief, command);
     }
 
     /** @param needless ends the retries early */
     OmReply submitBriefly(OmCommand.Builder command, BooleanSupplier needless) {
-        return submit(briefPeers.until(needless), command);
+        return submit(group -> group.brief().until(needless), command);
+    }
+
+    /** Sends the command to the root, and then to the groups that the root's reply names. */
+    void submitToEachGroup(OmCommand.Builder command) {
+        GroupState groups = submit(command).getGroups();
+        routes.learn(groups);
+        for (OmGroup group : groups.getOthersList()) {
+            Route route = Route.newBuilder().setGroup(group.getName()).build();
+            send(routes.leaderOf(route).patient(), command.setRoute(route), client.callIds().incrementAndGet());
+        }
+    }
+
+    /** For OMs that are no group of the cluster yet. */
+    void submitAt(List<String> addresses, OmCommand.Builder command) {
+        send(routes.connect(addresses).patient(), command, client.callIds().incrementAndGet());
     }
 
     OmAnswer query(OmQuery.Builder query) {
-        return query(anyPeer, query);
+        return routed(query, true);
     }
 
     OmAnswer queryLeader(OmQuery.Builder query) {
-        return query(Optional.empty(), query);
+        return routed(query, false);
     }
 
-    private OmAnswer query(Optional<LeaderCalls> followers, OmQuery.Builder query) {
+    /** The groups besides the root, as far as this client has heard of them. */
+    List<String> otherGroups() {
+        return routes.otherGroups();
+    }
+
+    /** For a query without a bucket, which each group answers for itself. The root's answer names the others. */
+    OmAnswer queryGroup(String group, OmQuery.Builder query, boolean allowsFollower) {
+        if (!group.isEmpty() && !otherGroups().contains(group)) {
+            queryGroup("", OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance()), true);
+            if (!otherGroups().contains(group)) {
+                throw ErrorCode.INVALID_ARGUMENT.failure("There is no OM group %s", group);
+            }
+        }
+        Route route = Route.newBuilder().setGroup(group).build();
+        OmAnswer answer = ask(route, group.isEmpty() ? query : query.setRoute(route), allowsFollower);
+        routes.learn(answer.getGroups());
+        return answer;
+    }
+
+    BucketPlace findBucket(String name) {
+        return boundTo(0)
+                .mirroring(MirrorWrite.getDefaultInstance())
+                .query(OmQuery.newBuilder()
+                        .setFindBucket(FindBucketQuery.newBuilder().setName(name)))
+                .getPlace();
+    }
+
+    private OmAnswer routed(OmQuery.Builder query, boolean allowsFollower) {
+        Optional<String> bucket = BucketCalls.bucketOf(query);
+        return bucket.isEmpty()
+                ? ask(OmRoutes.ROOT, query, allowsFollower)
+                : routes.follow(
+                        bucket.get(), route -> ask(route, query.setRoute(route), allowsFollower), this::findBucket);
+    }
+
+    private OmAnswer ask(Route route, OmQuery.Builder query, boolean allowsFollower) {
+        OmLeader group = routes.leaderOf(route);
+        Optional<LeaderCalls> followers = allowsFollower ? group.anyPeer() : Optional.empty();
         if (mirror.getSnapshot() != 0 || mirror.getClaim() != 0) {
             query.setMirror(mirror);
         }
@@ -213,7 +257,7 @@ final class OmCalls {
                 .setBucketId(bucketId)
                 .build();
         return followers
-                .orElse(peers)
+                .orElse(group.patient())
                 .call(
                         OzoneManagerGrpc.getQueryMethod(),
                         OzoneManagerGrpc.getQueryBatchMethod(),
@@ -223,11 +267,29 @@ final class OmCalls {
 
     /** A call to OM's service for logins. */
     <T> T login(Function<LoginBlockingStub, T> call) {
-        return peers.call((channel, time) ->
-                call.apply(LoginGrpc.newBlockingStub(channel).withDeadlineAfter(nanos(time), TimeUnit.NANOSECONDS)));
+        return routes.leaderOf(OmRoutes.ROOT)
+                .patient()
+                .call((channel, time) -> call.apply(
+                        LoginGrpc.newBlockingStub(channel).withDeadlineAfter(nanos(time), TimeUnit.NANOSECONDS)));
     }
 
-    private OmReply submit(LeaderCalls through, OmCommand.Builder command) {
+    private OmReply submit(Function<OmLeader, LeaderCalls> through, OmCommand.Builder command) {
+        Optional<String> bucket = BucketCalls.bucketOf(command);
+        if (bucket.isEmpty()) {
+            return send(through.apply(routes.leaderOf(OmRoutes.ROOT)), command, client.callIds().incrementAndGet());
+        }
+        // A group may remember its refusal under the id, so another route needs another one.
+        Map<Route, Long> ids = new HashMap<>(2);
+        return routes.follow(
+                bucket.get(),
+                route -> send(
+                        through.apply(routes.leaderOf(route)),
+                        command.setRoute(route),
+                        ids.computeIfAbsent(route, any -> client.callIds().incrementAndGet())),
+                this::findBucket);
+    }
+
+    private OmReply send(LeaderCalls through, OmCommand.Builder command, long callId) {
         if (command.hasCreateKey() || command.hasAllocateBlock() || command.hasLeaseBlocks()) {
             command.setOwnDatanode(client.ownDatanode().get());
         }
@@ -237,7 +299,7 @@ final class OmCalls {
         OmCommand request = command.setCaller(Caller.newBuilder()
                         .setUser(user)
                         .setClientId(client.id())
-                        .setCallId(client.callIds().incrementAndGet())
+                        .setCallId(callId)
                         .setSourceAddress(origin.sourceAddress())
                         .setRequestId(origin.requestId())
                         .setOperation(origin.operation())

@@ -1,5 +1,7 @@
 package io.ozone.client;
 
+import java.util.function.Function;
+
 import io.ozone.client.datanode.Datanodes;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
@@ -198,29 +200,35 @@ public final class OzoneClient implements AutoCloseable {
             Settings settings, KnownPeers omAddresses, String user, Consumer<String> waiting, Credentials credentials) {
         WaitNotices notices = new WaitNotices(waiting);
         Channels channels = new Channels(credentials);
+        Function<KnownPeers, OmLeader> connect = group -> leaderOf(settings, channels, group, notices);
+        OmRoutes routes = new OmRoutes(connect.apply(omAddresses), connect, settings.get(ClientSettings.OM_TIMEOUT));
+        Datanodes datanodes = new Datanodes(channels, settings, notices);
+        OmCalls om = new OmCalls(routes, user, new SecureRandom(), datanodes::onThisHost);
+        UserLogin login = credentials == null ? null : credentials.login().orElse(null);
+        return new OzoneClient(om, new SharedState(datanodes, settings), channels, omAddresses, login, true);
+    }
+
+    private static OmLeader leaderOf(Settings settings, Channels channels, KnownPeers group, WaitNotices notices) {
         RetryPolicy retries = retryPolicy(settings, ClientSettings.OM_TIMEOUT);
         BiConsumer<Duration, OzoneException> onFailure = (waited, reason) -> {
-            omAddresses.askNode(channels::to);
+            group.askNode(channels::to);
             notices.waiting(waited, reason);
         };
-        LeaderCalls peers = new LeaderCalls("OM", channels, omAddresses, retries, onFailure);
+        LeaderCalls peers = new LeaderCalls("OM", channels, group, retries, onFailure);
         // These calls work around a datanode's failure. Users see that failure, so the calls report no waits.
         RetryPolicy fewRetries = retryPolicy(settings, ClientSettings.ALLOCATE_TIMEOUT);
-        LeaderCalls briefPeers = new LeaderCalls("OM", channels, omAddresses, fewRetries, (waited, reason) -> {});
+        LeaderCalls briefPeers = new LeaderCalls("OM", channels, group, fewRetries, (waited, reason) -> {});
         Optional<LeaderCalls> anyPeer = Optional.empty();
         if (settings.get(ClientSettings.FOLLOWER_READ)) {
             int distance = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
             KnownPeers shuffled = KnownPeers.following(() -> {
-                List<String> rotated = new ArrayList<>(omAddresses.addresses());
+                List<String> rotated = new ArrayList<>(group.addresses());
                 Collections.rotate(rotated, distance);
                 return rotated;
             });
             anyPeer = Optional.of(new LeaderCalls("OM", channels, shuffled, retries, onFailure));
         }
-        Datanodes datanodes = new Datanodes(channels, settings, notices);
-        OmCalls om = new OmCalls(peers, briefPeers, anyPeer, user, new SecureRandom(), datanodes::onThisHost);
-        UserLogin login = credentials == null ? null : credentials.login().orElse(null);
-        return new OzoneClient(om, new SharedState(datanodes, settings), channels, omAddresses, login, true);
+        return new OmLeader(peers, briefPeers, anyPeer);
     }
 
     private static RetryPolicy retryPolicy(Settings settings, Setting<Duration> timeout) {
@@ -287,6 +295,11 @@ public final class OzoneClient implements AutoCloseable {
     /** Remotes and mirrors. Names without a volume are those of this volume. Makes no call to OM. */
     public Mirrors mirrors(String volume) {
         return new Mirrors(om, volume);
+    }
+
+    /** Makes no call to OM. */
+    public OmGroups omGroups() {
+        return new OmGroups(om, omAddresses);
     }
 
     /** Whether the cluster knows the user by a login, and not by the name that the client gives. */
@@ -714,19 +727,29 @@ public final class OzoneClient implements AutoCloseable {
     }
 
     /**
-     * Keys, files and parts that are being written, by name.
+     * Keys, files and parts that are being written, by OM group and name.
      *
      * @param prefix of their paths, such as {@code /vol1/bucket1/}; empty = all
      * @param startAfter {@link OpenFilePage#next} of the previous page; empty = from the start
      * @param limit 0 = the server's page size
      */
     public OpenFilePage listOpenFiles(String prefix, String startAfter, int limit) {
-        OpenFileList list = om.query(OmQuery.newBuilder()
-                        .setListOpenFiles(ListOpenFilesQuery.newBuilder()
-                                .setPrefix(prefix)
-                                .setStartAfter(startAfter)
-                                .setLimit(limit)))
-                .getOpenFiles();
+        // A position in another group is that group's name, a colon, and its own position.
+        boolean isInRoot = !startAfter.matches("(?s)[a-z0-9-]+:.*");
+        String group = isInRoot ? OmGroups.ROOT : startAfter.substring(0, startAfter.indexOf(':'));
+        OmQuery.Builder query = OmQuery.newBuilder()
+                .setListOpenFiles(ListOpenFilesQuery.newBuilder()
+                        .setPrefix(prefix)
+                        .setStartAfter(isInRoot ? startAfter : startAfter.substring(group.length() + 1))
+                        .setLimit(limit));
+        OpenFileList list = om.queryGroup(group, query, true).getOpenFiles();
+        String next = list.getNext().isEmpty()
+                ? om.otherGroups().stream()
+                        .filter(other -> other.compareTo(group) > 0)
+                        .map(other -> other + ":")
+                        .findFirst()
+                        .orElse("")
+                : (isInRoot ? "" : group + ":") + list.getNext();
         List<OpenFileInfo> files = list.getFilesList().stream()
                 .map(file -> new OpenFileInfo(
                         file.getPath(),
@@ -737,7 +760,7 @@ public final class OzoneClient implements AutoCloseable {
                         file.getPartNumber(),
                         file.getSynced()))
                 .toList();
-        return new OpenFilePage(files, list.getNext());
+        return new OpenFilePage(files, next);
     }
 
     /** Whether an administrator has switched writes off. */
@@ -748,7 +771,7 @@ public final class OzoneClient implements AutoCloseable {
 
     /** Switches all writes off, also those that have begun, or on again. They are refused with READ_ONLY. */
     public void setReadOnly(boolean readOnly) {
-        om.submit(OmCommand.newBuilder()
+        om.submitToEachGroup(OmCommand.newBuilder()
                 .setSetReadOnly(SetReadOnlyCommand.newBuilder().setReadOnly(readOnly)));
     }
 

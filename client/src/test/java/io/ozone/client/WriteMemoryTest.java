@@ -136,7 +136,8 @@ class WriteMemoryTest {
                 channels,
                 List.of(cluster.om.address()),
                 RetryPolicy.steady(Duration.ofSeconds(2), Duration.ofMinutes(1)));
-        return new OmCalls(calls, calls, Optional.empty(), "alice", new SecureRandom(), () -> "");
+        OmLeader root = new OmLeader(calls, calls, Optional.empty());
+        return new OmCalls(new OmRoutes(root, any -> root, Duration.ZERO), "alice", new SecureRandom(), () -> "");
     }
 
     private static KeyOutputStream stream(OmCalls om, Datanodes datanodes) {

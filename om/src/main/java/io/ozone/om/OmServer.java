@@ -1,5 +1,7 @@
 package io.ozone.om;
 
+import io.ozone.wire.om.OmGroupsGrpc;
+
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
@@ -93,7 +95,7 @@ import org.slf4j.LoggerFactory;
 public final class OmServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OmServer.class);
     /** Deletions, lifecycles and clean-ups can run for hours, and must leave threads for the short tasks. */
-    private static final int TASK_THREADS = 11;
+    private static final int TASK_THREADS = 12;
     /** Enough to fill the queue of an SSD. */
     private static final int READ_THREADS = 32;
 
@@ -109,7 +111,7 @@ public final class OmServer implements AutoCloseable {
     static final String SERVICE_CLAIM = "service-claim";
     private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(1);
     /** Other OMs and Recon make this call all the time. */
-    private static final Set<String> OF_DAEMONS = Set.of("GET_GROUP", "FIND_LANE");
+    private static final Set<String> OF_DAEMONS = Set.of("GET_GROUP", "FIND_LANE", "TAKE_MOVE_STEP", "READ_MOVE_PAGE", "REPORT_BUCKETS", "READ_ROOT_ROWS");
 
     private final OpenParts parts = new OpenParts();
     private final OmPeers peers;
@@ -268,7 +270,8 @@ public final class OmServer implements AutoCloseable {
                     : StoredSecrets.plain(Clock.SYSTEM);
 
             BlockTokens tokens = blockTokens(settings, security);
-            BlockEnds ends = new BlockEnds(locations, parts.add(new Channels(security.credentials())), tokens);
+            Channels channels = parts.add(new Channels(security.credentials()));
+            BlockEnds ends = new BlockEnds(locations, channels, tokens);
             FileLeases leases = new FileLeases(settings.get(OmSettings.FILE_LEASE), System::nanoTime, node::term);
             FileRecovery recovery = new FileRecovery(node, ends, leases);
             Proposals proposals = new Proposals(node);
@@ -297,6 +300,9 @@ public final class OmServer implements AutoCloseable {
             parts.add(readers::shutdownNow);
             CallThreads callThreads = new CallThreads(() -> node.store().exceedsCache(), readers);
             service.beginCallsOn(callThreads);
+            OmFamily family =
+                    parts.add(new OmFamily(settings, identity.version().clusterId(), node, channels, addresses));
+            service.belongTo(family.forClients(clock));
             RewriteWork work = new RewriteWork(
                     proposals,
                     new RewriteSearch(Clock.SYSTEM, settings.get(OmSettings.REWRITE_LEASE)),
@@ -320,6 +326,7 @@ public final class OmServer implements AutoCloseable {
                                     new ConsolePassService(security),
                                     new BackupService(node, backupConstants(configured), addresses),
                                     new RewriteService(node, work, addresses, rewriteThreads),
+                                    family.service(claim, leases, targets),
                                     withoutTokens(new LogFeedService(
                                             identity.version().clusterId(),
                                             node,
@@ -345,6 +352,7 @@ public final class OmServer implements AutoCloseable {
                 tasks.trigger(OmTasks.SNAPSHOT_RESTORE);
                 tasks.trigger(OmTasks.SNAPSHOT_SCHEDULE);
             });
+            family.schedule(tasks);
             tasks.add(STORE_SIZE, Duration.ofMinutes(1), callThreads::update);
             tasks.trigger(STORE_SIZE);
             tasks.add(SERVICE_CLAIM, CLAIM_INTERVAL, claim::renew);
@@ -485,6 +493,7 @@ public final class OmServer implements AutoCloseable {
                         ConsolesGrpc.getServiceDescriptor(),
                         OmBackupsGrpc.getServiceDescriptor(),
                         OmRewritesGrpc.getServiceDescriptor(),
+                        OmGroupsGrpc.getServiceDescriptor(),
                         LogFeedGrpc.getServiceDescriptor())
                 .map(service -> new NotServed(service, "This OM waits for its group"));
         List<BindableService> services =

@@ -83,6 +83,8 @@ class RewriteSimulation {
         assertThat(seen)
                 .contains(
                         "forward",
+                        "a forward",
+                        OmTables.REWRITES.name(),
                         "in place",
                         "TRUNCATE_FILE",
                         "CONCAT_FILES",
@@ -127,11 +129,15 @@ class RewriteSimulation {
             if (!tree && random.nextBoolean()) {
                 apply(Commands.versioning(V, B, Versioning.ENABLED));
             }
+            ShadowMove move = new ShadowMove(random, rows, this::apply, seen);
             for (int step = 0; step < 80; step++) {
                 new RandomSnapshots(random).continuation(rows).ifPresent(this::apply);
                 change();
                 meddle();
+                move.advance(BUCKET_ROW);
+                move.advance(BUCKET_ROW);
             }
+            move.giveUp();
             finish();
         }
 

@@ -52,7 +52,7 @@ public final class Rewriter implements AutoCloseable {
 
     private final long id = new SecureRandom().nextLong();
     private final Channels channels;
-    private final LeaderCalls om;
+    private final GroupTurns groups;
     private final Datanodes datanodes;
     private final Pace pace;
     private final ExecutorService threads = Executors.newCachedThreadPool(new ThreadFactoryBuilder()
@@ -79,12 +79,7 @@ public final class Rewriter implements AutoCloseable {
 
     private Rewriter(Settings settings, @Nullable Credentials own, long bytesPerSecond) {
         channels = new Channels(own);
-        om = new LeaderCalls(
-                "OM",
-                channels,
-                KnownPeers.following(settings.follow(ClientSettings::omAddresses)),
-                RetryPolicy.growing(Duration.ofMinutes(1), Duration.ofSeconds(30)),
-                (waited, reason) -> {});
+        groups = new GroupTurns(channels, KnownPeers.following(settings.follow(ClientSettings::omAddresses)));
         datanodes = new Datanodes(
                 channels,
                 settings
@@ -108,9 +103,10 @@ public final class Rewriter implements AutoCloseable {
 
     private void run() {
         while (!threads.isShutdown()) {
+            GroupTurns.Group group = groups.awaitNext();
             long restMillis = AFTER_FAILURE_MILLIS;
             try {
-                restMillis = runBatch();
+                restMillis = runBatch(group);
             } catch (OzoneException e) {
                 // Also while OM has no leader, or runs an earlier release. 'ozone admin rewrite status' says what
                 // waits.
@@ -120,12 +116,12 @@ public final class Rewriter implements AutoCloseable {
                     LOG.error("A batch of the rewriter has failed", e);
                 }
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(restMillis));
+            group.rest(restMillis);
         }
     }
 
-    /** Returns the milliseconds until the next batch. */
-    private long runBatch() {
+    /** Returns the milliseconds until the group's next batch. */
+    private long runBatch(GroupTurns.Group group) {
         TakeRewritesRequest request = TakeRewritesRequest.newBuilder()
                 .setWorker(id)
                 .setBytes(batchBytes(false))
@@ -134,7 +130,8 @@ public final class Rewriter implements AutoCloseable {
                 .addAllExcludePipelines(failures.pipelines())
                 .build();
         failures = new BlockCopy.Failures();
-        RewriteBatch batch = call(stub -> stub.takeRewrites(request));
+        RewriteBatch batch = group.call(stub -> stub.takeRewrites(request));
+        groups.learn(group, batch.getGroupsList());
         if (batch.getJobsCount() == 0) {
             return batch.getWaitMillis();
         }
@@ -145,7 +142,7 @@ public final class Rewriter implements AutoCloseable {
         // Afterwards, so that followers have caught up.
         forEach(tasks, width, this::prove);
         FinishRewritesRequest results = results(batch.getLease(), tasks);
-        call(stub -> stub.finishRewrites(results));
+        group.call(stub -> stub.finishRewrites(results));
         return results.getCommand().getReplacementsCount() == 0 ? AFTER_FAILURE_MILLIS : 0;
     }
 
@@ -229,11 +226,6 @@ public final class Rewriter implements AutoCloseable {
         return failures.pipelines().contains(target.getId())
                 || target.getMembersList().stream()
                         .anyMatch(member -> failures.datanodes().contains(member.getUuid()));
-    }
-
-    private <T> T call(Function<OmRewritesBlockingStub, T> call) {
-        return om.call((channel, time) -> call.apply(
-                OmRewritesGrpc.newBlockingStub(channel).withDeadlineAfter(time.toNanos(), TimeUnit.NANOSECONDS)));
     }
 
     /** Gives up the batch. OM frees its copies when their lease ends. */

@@ -66,6 +66,8 @@ public enum ErrorCode {
     INVALID_BUCKET_STATE(Status.Code.FAILED_PRECONDITION, "InvalidBucketState", 409, 5, NEVER),
     /** The bucket reads through, and the key may differ from its source's. A gateway copies it, and calls again. */
     KEY_NOT_SETTLED(Status.Code.FAILED_PRECONDITION, "SlowDown", 503, 5, NEVER),
+    /** Another OM group serves the bucket, or soon will. The client asks the root, and calls again. */
+    WRONG_GROUP(Status.Code.FAILED_PRECONDITION, "SlowDown", 503, 8, NEVER),
     PERMISSION_DENIED(Status.Code.PERMISSION_DENIED, "AccessDenied", 403, 7, NEVER),
     KEY_IS_ENCRYPTED(Status.Code.FAILED_PRECONDITION, "InvalidRequest", 400, 9, NEVER),
     ENCRYPTION_KEY_NOT_FOUND(Status.Code.NOT_FOUND, "InvalidRequest", 400, 3, NEVER),

@@ -41,6 +41,9 @@ public final class ClusterVersion {
     /** The same version lets a backup continue an interrupted checkpoint. */
     public static final int BACKUP_RECEIPTS = PROVISIONING;
 
+    /** The same version adds OM groups, and names the links of directories by their buckets. */
+    public static final int OM_GROUPS = PROVISIONING;
+
     /** The lowest version at which this release serves. A cluster below it activates it when all daemons are new. */
     public static final int OLDEST = BACKUPS;
 

@@ -86,7 +86,7 @@ public final class Admission {
             case CREATE_DIRECTORY -> ready(paths.createDirectory(command));
             case RENAME_PATH -> ready(paths.rename(command));
             case DELETE_PATH -> ready(paths.delete(command));
-            case SET_READ_ONLY, RECORD_KEY_USE, REPORT_MIRROR, COPY_ROW, CLAIM_KEY -> ready(command);
+            case SET_READ_ONLY, RECORD_KEY_USE, REPORT_MIRROR, COPY_ROW, CLAIM_KEY, MOVE_BUCKET -> ready(command);
             case CHANGE_IDENTITIES -> ready(changeIdentities(command));
             case SYNC_FILE -> ready(keys.syncFile(command));
             case RECOVER_LEASE -> ready(paths.recoverLease(command));
@@ -120,6 +120,8 @@ public final class Admission {
             case CREATE_MIRROR -> ready(MirrorAdmission.create(command, this::createBucket));
             case COPY_SETTINGS -> ready(MirrorAdmission.copySettings(command, targets));
             case CHANGE_MIRROR -> ready(MirrorAdmission.change(command));
+            case ADD_GROUP -> ready(GroupAdmission.add(command));
+            case JOIN_ROOT -> ready(GroupAdmission.join(command));
             case DELETE_OPEN_KEYS,
                     END_BLOCK_LEASES,
                     EXPIRE_KEYS,
@@ -149,6 +151,9 @@ public final class Admission {
                     LEASE_COPIES,
                     REPLACE_BLOCKS,
                     PAUSE_REWRITES,
+                    MOVE_STEP,
+                    REPORT_BUCKETS,
+                    ROOT_NEWS,
                     COMMAND_NOT_SET ->
                 throw new Refusal(ErrorCode.NOT_IMPLEMENTED, command.getCommandCase() + " is not for clients");
         };

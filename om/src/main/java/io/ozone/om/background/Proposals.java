@@ -1,5 +1,7 @@
 package io.ozone.om.background;
 
+import io.ozone.om.home.ServedRows;
+
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
@@ -27,13 +29,14 @@ public final class Proposals {
         return node.isLeader();
     }
 
-    /** A snapshot of the rows, which the caller must close. */
+    /** A snapshot of the rows, without the buckets of other groups, which the caller must close. */
     public Snapshot rows() {
-        return node.store().snapshot();
+        return ServedRows.of(node.store().snapshot());
     }
 
     /**
      * Blocks until the command is applied. While writes are switched off, OM refuses some; a later run does their work.
+     * So does the group to which a bucket has just moved.
      *
      * @param tolerated error codes that count as success
      * @return whether OM has accepted the command
@@ -42,6 +45,7 @@ public final class Proposals {
         OmReply reply = submit(command);
         boolean done = reply.getError().isEmpty()
                 || reply.getError().equals(ErrorCode.READ_ONLY.name())
+                || reply.getError().equals(ErrorCode.WRONG_GROUP.name())
                 || Arrays.stream(tolerated).anyMatch(code -> code.name().equals(reply.getError()));
         if (!done) {
             throw ErrorCode.INTERNAL_ERROR.failure(

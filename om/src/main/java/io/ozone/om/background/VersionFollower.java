@@ -94,7 +94,7 @@ public final class VersionFollower {
     }
 
     private boolean isUnused() {
-        return Stream.of(OmTables.VOLUMES, OmTables.S3_SECRETS).allMatch(table -> {
+        return Stream.of(OmTables.VOLUMES, OmTables.S3_SECRETS, OmTables.GROUPS).allMatch(table -> {
             try (Cursor<String, ?> rows = node.store().reader().scan(table, null, null)) {
                 return !rows.next();
             }

@@ -182,6 +182,11 @@ public final class ServiceClaim {
         }
     }
 
+    /** Returns when SCM refuses every copy of this group that lacks a command which was applied before the call. */
+    public synchronized void beginEpoch() {
+        prove();
+    }
+
     /** Makes a call with an epoch that no copy of this group has. */
     synchronized void withNewEpoch(Consumer<OmClaim> call) {
         call.accept(claim(prove()));
@@ -317,6 +322,7 @@ public final class ServiceClaim {
     private boolean isEmpty() {
         return Stream.of(
                         OmTables.VOLUMES,
+                        OmTables.BUCKETS,
                         OmTables.DELETED,
                         OmTables.DELETED_DIRECTORIES,
                         OmTables.OPEN_KEYS,

@@ -1,5 +1,7 @@
 package io.ozone.om.command;
 
+import io.ozone.om.home.Homes;
+
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.DeletionHolds;
@@ -17,6 +19,7 @@ final class HoldCommands {
     private HoldCommands() {}
 
     static OmReply hold(Tx tx, Stamp stamp, HoldDeletionsCommand command) {
+        Homes.requireOneGroup(tx, "Backups");
         DeletionHold wanted = command.getHold();
         long now = stamp.timeMillis();
         // Blocks that were deleted before this command may be gone already.

@@ -1,5 +1,13 @@
 package io.ozone.om.command;
 
+import io.ozone.om.command.group.AddGroup;
+import io.ozone.om.command.group.BucketReports;
+import io.ozone.om.home.HomeTx;
+import io.ozone.om.home.Homes;
+import io.ozone.om.command.group.MoveBucket;
+import io.ozone.om.command.group.MoveSteps;
+import java.util.Optional;
+
 import io.ozone.kv.Tx;
 import io.ozone.om.command.acl.ChangeAcl;
 import io.ozone.om.command.bucket.CreateBucket;
@@ -204,32 +212,59 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.COPY_ROW, CopyRow::apply)
                     .on(CommandCase.CLAIM_KEY, OmCommand::getClaimKey, KeyClaims::apply)
                     .on(CommandCase.PURGE_SETTLED_KEYS, OmCommand::getPurgeSettledKeys, KeyClaims::purge)
+                    .on(CommandCase.ADD_GROUP, OmCommand::getAddGroup, AddGroup::add)
+                    .on(CommandCase.JOIN_ROOT, OmCommand::getJoinRoot, AddGroup::join)
+                    .on(CommandCase.MOVE_BUCKET, OmCommand::getMoveBucket, MoveBucket::apply)
+                    .on(CommandCase.MOVE_STEP, OmCommand::getMoveStep, MoveSteps::apply)
+                    .on(CommandCase.REPORT_BUCKETS, OmCommand::getReportBuckets, BucketReports::take)
+                    .on(CommandCase.ROOT_NEWS, OmCommand::getRootNews, BucketReports::learn)
                     .build();
 
     @Override
-    public OmReply apply(Tx tx, Stamp stamp, OmCommand command) {
+    public OmReply apply(Tx tx, Stamp logged, OmCommand command) {
         try {
+            Optional<Homes> homes = Homes.find(tx);
+            long offset = homes.map(found -> found.state().getNumberOffset()).orElse(0L);
+            Stamp stamp = offset == 0 ? logged : new Stamp(logged.index() + offset, logged.timeMillis(), logged.version());
+            if (isBetweenGroups(command)) {
+                ReadOnly.check(tx, stamp, command);
+                return commands.apply(tx, stamp, command);
+            }
+            // A group that has lost the bucket gives no other answer, because the client would not repeat the call.
+            Tx own = homes.map(found -> HomeTx.around(tx, found, stamp, command)).orElse(tx);
             ReadOnly.check(tx, stamp, command);
-            Tx stored = new RewriteQueue(new OwnerUsage(RememberedRows.of(tx)), stamp);
-            if (command.hasContinueRewritePass() || command.hasTransitionKeys() || command.hasReplaceBlocks()) {
-                // A saved value would keep the old blocks.
-                return commands.apply(stored, stamp, command);
-            }
-            SnapshotTx rows = new SnapshotTx(stored, command);
-            if (command.getBucketId() != 0) {
-                BucketIds.check(rows, command);
-            }
-            TreeTx tree = MirroredTx.around(new VersionIndex(rows), stamp, command);
-            OmReply reply = UnsettledKeys.before(stored, command).orElseGet(() -> commands.apply(tree, stamp, command));
-            tree.finish();
-            rows.finish();
-            return reply;
+            return applyInLayers(own, stamp, command);
         } catch (Refusal refusal) {
             return OmReply.newBuilder()
                     .setError(refusal.code().name())
                     .setMessage(refusal.getMessage())
                     .build();
         }
+    }
+
+    /** These write rows as they are stored, also those of buckets that this group does not serve. */
+    private static boolean isBetweenGroups(OmCommand command) {
+        return switch (command.getCommandCase()) {
+            case ADD_GROUP, JOIN_ROOT, MOVE_BUCKET, MOVE_STEP, REPORT_BUCKETS, ROOT_NEWS -> true;
+            default -> false;
+        };
+    }
+
+    private OmReply applyInLayers(Tx tx, Stamp stamp, OmCommand command) {
+        Tx stored = new RewriteQueue(new OwnerUsage(RememberedRows.of(tx)), stamp);
+        if (command.hasContinueRewritePass() || command.hasTransitionKeys() || command.hasReplaceBlocks()) {
+            // A saved value would keep the old blocks.
+            return commands.apply(stored, stamp, command);
+        }
+        SnapshotTx rows = new SnapshotTx(stored, command);
+        if (command.getBucketId() != 0) {
+            BucketIds.check(rows, command);
+        }
+        TreeTx tree = MirroredTx.around(new VersionIndex(rows), stamp, command);
+        OmReply reply = UnsettledKeys.before(stored, command).orElseGet(() -> commands.apply(tree, stamp, command));
+        tree.finish();
+        rows.finish();
+        return reply;
     }
 
     private static OmReply onVersion(Tx tx, Stamp stamp, SetVersionCommand command) {
@@ -254,6 +289,8 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
             case CREATE_SNAPSHOT, DELETE_SNAPSHOT, RESTORE_SNAPSHOT, SET_OWNER_QUOTA, SET_REMOTE -> true;
             case CONTINUE_REWRITE_PASS, TRANSITION_KEYS, REPLACE_BLOCKS -> true;
             case CREATE_MIRROR, CHANGE_MIRROR, REPORT_MIRROR, COPY_SETTINGS, PURGE_SETTLED_KEYS -> true;
+            // Whoever sees a frozen bucket must also find the replies of all earlier commands.
+            case MOVE_STEP, REPORT_BUCKETS, ROOT_NEWS -> true;
             case CREATE_KEY -> !command.getCreateKey().getSourceKey().isEmpty();
             default -> false;
         };

@@ -1,5 +1,7 @@
 package io.ozone.om.command;
 
+import io.ozone.om.home.Homes;
+
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
@@ -21,7 +23,10 @@ final class ReadOnly {
         } else {
             tx.delete(OmTables.META, OmTables.READ_ONLY);
         }
-        return OmReply.getDefaultInstance();
+        // The client then tells the other groups.
+        return Homes.find(tx)
+                .map(homes -> OmReply.newBuilder().setGroups(homes.state()).build())
+                .orElse(OmReply.getDefaultInstance());
     }
 
     static OmReply confirmRestore(Tx tx, Stamp stamp, OmCommand command) {
@@ -53,6 +58,9 @@ final class ReadOnly {
                     RELEASE_HOLD,
                     LIMIT_HOLDS,
                     PAUSE_REWRITES,
+                    MOVE_STEP,
+                    REPORT_BUCKETS,
+                    ROOT_NEWS,
                     CONFIRM_RESTORE -> {
                 return;
             }

@@ -51,6 +51,12 @@ public final class FileLeases {
         return period;
     }
 
+    /** Gives each writer a whole period from now on. Those of a bucket that arrives may not know this group yet. */
+    public synchronized void renewAll() {
+        renew(List.of());
+        knownSince = nanos.getAsLong();
+    }
+
     synchronized boolean isExpired(long lease) {
         renew(List.of());
         return nanos.getAsLong() - renewed.getOrDefault(lease, knownSince) > period.toNanos();

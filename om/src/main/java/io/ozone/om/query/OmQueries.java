@@ -69,6 +69,7 @@ public final class OmQueries {
         on(QueryCase.GET_SETTLED_KEYS, OmQuery::getGetSettledKeys, SettledKeyQueries::answer);
         on(QueryCase.LIST_ROWS, OmQuery::getListRows, SiteQueries::rows);
         on(QueryCase.GET_SETTINGS, OmQuery::getGetSettings, SiteQueries::settings);
+        on(QueryCase.FIND_BUCKET, OmQuery::getFindBucket, FindBucket::answer);
         on(QueryCase.SERVICE_LIST, OmQuery::getServiceList, new ServiceList(services)::answer);
     }
 

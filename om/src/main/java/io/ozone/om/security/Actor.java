@@ -1,5 +1,7 @@
 package io.ozone.om.security;
 
+import io.ozone.om.state.LookupPending;
+
 import com.google.common.base.Suppliers;
 import io.ozone.access.Principal;
 import io.ozone.access.Principal.SignIn;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * @param isNative false = it has an access key, at OM or at a gateway. Such a user is no administrator, and gets
  *     nothing by owning a volume, whatever its name is
  * @param session the default instance = none
- * @param systemGroups may throw {@link GroupsPending}
+ * @param systemGroups may throw {@link LookupPending}
  */
 @NullMarked
 record Actor(
@@ -46,7 +48,7 @@ record Actor(
                 iam == null ? IamGrant.getDefaultInstance() : iam,
                 () -> {
                     if (!lookup.get().isDone()) {
-                        throw new GroupsPending(lookup.get());
+                        throw new LookupPending("The groups of the caller are not known yet", lookup.get());
                     }
                     return lookup.get().join();
                 },

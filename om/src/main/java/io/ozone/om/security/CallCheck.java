@@ -7,6 +7,7 @@ import io.ozone.kv.Reader;
 import io.ozone.om.security.CallRule.Who;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.LookupPending;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.Caller;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * all callers in a unified bucket, need the {@link CallActions}. Other callers need the rights of the table
  * {@link Rules}. Modes then restrict every native call.
  *
- * <p>Each check may throw {@link GroupsPending}. One thread at a time uses an instance.
+ * <p>Each check may throw {@link LookupPending}. One thread at a time uses an instance.
  */
 @NullMarked
 public final class CallCheck {

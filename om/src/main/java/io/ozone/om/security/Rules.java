@@ -151,6 +151,9 @@ final class Rules {
         on(CommandCase.COPY_ROW, Who.ADMINISTRATORS);
         on(CommandCase.CLAIM_KEY, Who.ADMINISTRATORS);
 
+        on(CommandCase.ADD_GROUP, Who.ADMINISTRATORS);
+        on(CommandCase.JOIN_ROOT, Who.ADMINISTRATORS);
+        on(CommandCase.MOVE_BUCKET, Who.ADMINISTRATORS);
         on(CommandCase.DELETE_OPEN_KEYS, Who.OM_ITSELF);
         on(CommandCase.END_BLOCK_LEASES, Who.OM_ITSELF);
         on(CommandCase.EXPIRE_KEYS, Who.OM_ITSELF);
@@ -180,6 +183,9 @@ final class Rules {
         on(CommandCase.LEASE_COPIES, Who.OM_ITSELF);
         on(CommandCase.REPLACE_BLOCKS, Who.OM_ITSELF);
         on(CommandCase.PAUSE_REWRITES, Who.OM_ITSELF);
+        on(CommandCase.MOVE_STEP, Who.OM_ITSELF);
+        on(CommandCase.REPORT_BUCKETS, Who.OM_ITSELF);
+        on(CommandCase.ROOT_NEWS, Who.OM_ITSELF);
 
         on(QueryCase.INFO_VOLUME, volume(READ));
         on(QueryCase.LIST_VOLUMES, Who.USER_OF_VOLUMES);
@@ -230,6 +236,7 @@ final class Rules {
         on(QueryCase.RENEW_LEASES, Who.EVERYBODY);
         on(QueryCase.GET_SPACE, Who.EVERYBODY);
         on(QueryCase.GET_READ_ONLY, Who.EVERYBODY);
+        on(QueryCase.FIND_BUCKET, Who.EVERYBODY);
         on(QueryCase.SERVICE_LIST, Who.EVERYBODY);
     }
 

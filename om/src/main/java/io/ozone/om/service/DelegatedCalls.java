@@ -1,5 +1,8 @@
 package io.ozone.om.service;
 
+import io.ozone.om.home.Homes;
+import io.ozone.wire.om.OzoneManagerGrpc;
+
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -25,11 +28,17 @@ public final class DelegatedCalls implements ServerInterceptor {
         this.addressOfPeer = addressOfPeer;
     }
 
+    /** Another group than the root has to ask for the token's row, and only {@link OmService} can wait for that. */
+    private boolean isCheckedByService(ServerCall<?, ?> call) {
+        return OzoneManagerGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())
+                && !Homes.stateOf(node.store().reader()).getName().equals(Homes.ROOT);
+    }
+
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String id = Identity.ofCall().map(Identity::delegationId).orElse("");
-        if (id.isEmpty()) {
+        if (id.isEmpty() || isCheckedByService(call)) {
             return next.startCall(call, headers);
         }
         if (tokens.find(id).isPresent()) {

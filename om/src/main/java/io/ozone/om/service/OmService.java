@@ -1,5 +1,16 @@
 package io.ozone.om.service;
 
+import io.ozone.common.time.Clock;
+import io.ozone.om.state.OmTables;
+
+import io.ozone.common.peers.BucketCalls;
+import io.ozone.om.home.Homes;
+import io.ozone.om.state.LookupPending;
+import com.google.protobuf.Message;
+import java.util.Optional;
+import io.ozone.om.group.Reporter;
+import io.ozone.om.group.RootRows;
+
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -17,7 +28,6 @@ import io.ozone.om.query.OmQueries;
 import io.ozone.om.secret.StoredSecrets;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.security.CallCheck;
-import io.ozone.om.security.GroupsPending;
 import io.ozone.om.security.Origin;
 import io.ozone.om.security.RecentRules;
 import io.ozone.om.state.BucketLinks;
@@ -52,6 +62,17 @@ import java.util.function.Supplier;
  * large store, all calls begin on one ({@link CallThreads}).
  */
 public final class OmService extends OzoneManagerImplBase {
+    /** A call needs a few of the root's rows, and looks each up again when the root has changed them. */
+    private static final int MOST_LOOKUPS = 200;
+
+    /**
+     * What the service needs in a cluster with several groups.
+     *
+     * @param onMove runs after a command that has begun a move, or given one up
+     * @param clock that of the log's entries
+     */
+    public record Family(RootRows rootRows, Reporter reporter, Runnable onMove, Clock clock) {}
+
     private final CommandLog<OmCommand, OmReply> node;
 
     private final Admission admission;
@@ -67,6 +88,7 @@ public final class OmService extends OzoneManagerImplBase {
     private final Executor listThreads;
     private Executor callThreads = Runnable::run;
     private volatile Runnable snapshotWork = () -> {};
+    private volatile Optional<Family> family = Optional.empty();
     private final CallMeters<CommandCase> commandMeters;
     private final CallMeters<QueryCase> queryMeters;
 
@@ -91,7 +113,7 @@ public final class OmService extends OzoneManagerImplBase {
         this.admission = admission;
         this.staleWrites = new StaleWrites(node, recovery, listThreads);
         this.authorizer = authorizer;
-        this.recent = authorizer.newCache(() -> node.store().snapshot());
+        this.recent = authorizer.newCache(this::snapshot);
         this.queries = queries;
         this.blockLocator = blockLocator;
         this.recovery = recovery;
@@ -111,6 +133,20 @@ public final class OmService extends OzoneManagerImplBase {
     /** The trigger runs after a command that leaves a restore or a scheduled snapshot to a background task. */
     public void onSnapshotWork(Runnable trigger) {
         snapshotWork = trigger;
+    }
+
+    public void belongTo(Family others) {
+        family = Optional.of(others);
+    }
+
+    private Reader rows() {
+        Reader own = node.store().reader();
+        return family.map(others -> others.rootRows.addTo(own)).orElse(own);
+    }
+
+    private Snapshot snapshot() {
+        Snapshot own = node.store().snapshot();
+        return family.map(others -> others.rootRows.addTo(own)).orElse(own);
     }
 
     /** The number of reads and writes of keys so far. */
@@ -144,8 +180,8 @@ public final class OmService extends OzoneManagerImplBase {
         }
         OwnerView owners = new OwnerView(command.getCaller().getGateway(), authorizer.hasAcls());
         CallCheck check = authorizer.begin(recent, command.getCaller(), origin);
-        underLeader(() -> withGroups(() -> run(command, check)))
-                .thenApply(reply -> blockTokens.sign(check.show(owners.show(reply))))
+        asCaller(() -> runAtHome(command, check).thenApply(reply -> check.show(owners.show(reply))))
+                .thenCompose(reply -> tellRoot(command).thenApply(_ -> blockTokens.sign(reply)))
                 .whenComplete((reply, failure) -> {
                     recent.after(command);
                     commandMeters.record(command.getCommandCase(), failure != null, start);
@@ -155,8 +191,27 @@ public final class OmService extends OzoneManagerImplBase {
                                     || command.getChangeMirror().getForce())) {
                         snapshotWork.run();
                     }
-                    end(observer, reply, failure);
+                    if (failure == null && command.hasMoveBucket()) {
+                        family.ifPresent(others -> others.onMove.run());
+                    }
+                    end(observer, reply, command.hasRoute() ? failure : withoutRoute(command, failure));
                 });
+    }
+
+    /** The root lists the bucket, and keeps its name taken. */
+    private CompletableFuture<Void> tellRoot(OmCommand command) {
+        if ((!command.hasDeleteBucket() && !command.hasSetBucketProperty())
+                || Homes.stateOf(node.store().reader()).getName().equals(Homes.ROOT)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        String bucket = BucketCalls.bucketOf(command).orElseThrow();
+        return CompletableFuture.runAsync(() -> family.orElseThrow().reporter.reportNow(bucket), listThreads);
+    }
+
+    private Throwable withoutRoute(Message call, Throwable failure) {
+        return failure == null
+                ? null
+                : HomeCheck.withoutRoute(() -> node.store().reader(), call, Rpc.unwrap(failure));
     }
 
     @Override
@@ -180,11 +235,12 @@ public final class OmService extends OzoneManagerImplBase {
         boolean forS3 = claimed.getCaller().getGateway();
         CallCheck check = authorizer.begin(recent, query.getCaller(), origin);
         OwnerView owners = new OwnerView(forS3, authorizer.hasAcls());
-        underLeader(() -> withGroups(() -> forS3 && authorizer.resolvesS3Name(query)
-                        ? answerForS3Name(query, check)
-                        : answer(query, check)))
-                .thenApply(answer -> check.show(
-                        authorizer.complete(query, owners.show(node.store().reader(), query, answer))))
+        Supplier<CompletableFuture<OmAnswer>> read =
+                () -> forS3 && authorizer.resolvesS3Name(query) ? answerForS3Name(query, check) : answer(query, check);
+        asCaller(() -> read.get()
+                        .thenApply(answer -> check.show(authorizer.complete(query, owners.show(rows(), query, answer))))
+                        .handle((answer, failure) -> ifStillAtHome(query, answer, failure))
+                        .thenCompose(result -> result))
                 .thenApply(answer -> query.getGetS3Secret().getCandidate().isEmpty()
                         ? secrets.open(
                                 (origin.iam() == null ? blockTokens : blockTokens.forAccessKeys()).sign(answer),
@@ -192,7 +248,7 @@ public final class OmService extends OzoneManagerImplBase {
                         : secrets.compare(answer, query.getGetS3Secret().getCandidate()))
                 .whenComplete((answer, failure) -> {
                     queryMeters.record(query.getQueryCase(), failure != null, start);
-                    end(observer, answer, failure);
+                    end(observer, answer, query.hasRoute() ? failure : withoutRoute(query, failure));
                 });
     }
 
@@ -234,12 +290,75 @@ public final class OmService extends OzoneManagerImplBase {
                 });
     }
 
-    /** Few checks need the caller's groups, and finding them can start a process. So a call is tried without them. */
-    private <T> CompletableFuture<T> withGroups(Supplier<CompletableFuture<T>> call) {
-        return call.get()
-                .exceptionallyCompose(failure -> Rpc.unwrap(failure) instanceof GroupsPending pending
-                        ? pending.lookup().thenComposeAsync(known -> call.get(), listThreads)
-                        : CompletableFuture.failedFuture(failure));
+    /** Call it on the network thread, which knows the caller's token. At the root, {@link DelegatedCalls} checks it. */
+    private <T> CompletableFuture<T> asCaller(Supplier<CompletableFuture<T>> call) {
+        String token = Identity.ofCall().map(Identity::delegationId).orElse("");
+        Supplier<CompletableFuture<T>> checked = token.isEmpty()
+                ? call
+                : () -> CompletableFuture.runAsync(() -> requireToken(token), Runnable::run)
+                        .thenCompose(_ -> call.get());
+        return underLeader(() -> withLookups(checked, MOST_LOOKUPS));
+    }
+
+    private void requireToken(String id) {
+        Reader rows = rows();
+        if (!Homes.stateOf(rows).getName().equals(Homes.ROOT)
+                && rows.get(OmTables.DELEGATION_TOKENS, id)
+                        .filter(row -> family.orElseThrow().clock.millis() < row.getExpiresMillis())
+                        .isEmpty()) {
+            throw DelegationTokens.ended(id);
+        }
+    }
+
+    /**
+     * Few checks need the caller's groups, and finding them can start a process. So a call is tried without them, and
+     * without the root's rows.
+     */
+    private <T> CompletableFuture<T> withLookups(Supplier<CompletableFuture<T>> call, int left) {
+        return call.get().exceptionallyCompose(failure -> {
+            if (!(Rpc.unwrap(failure) instanceof LookupPending pending)) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            return left == 0
+                    ? CompletableFuture.failedFuture(ErrorCode.BUSY.failure("%s", pending.getMessage()))
+                    : pending.lookup().thenComposeAsync(known -> withLookups(call, left - 1), listThreads);
+        });
+    }
+
+    /** The bucket's rows may have been dropped while they were read, and an absent row proves nothing then. */
+    private CompletableFuture<OmAnswer> ifStillAtHome(OmQuery query, OmAnswer answer, Throwable failure) {
+        if (failure == null || Rpc.unwrap(failure) instanceof Refusal) {
+            HomeCheck.require(rows(), query);
+        }
+        return failure == null
+                ? CompletableFuture.completedFuture(HomeCheck.withGroups(node.store().reader(), query, answer))
+                : CompletableFuture.failedFuture(failure);
+    }
+
+    /**
+     * The client repeats a call at another group after WRONG_GROUP, so that answer needs proof that no attempt was
+     * applied here, or will be. Any refusal outside the log may rest on rows that a move has dropped.
+     */
+    private CompletableFuture<OmReply> runAtHome(OmCommand sent, CallCheck check) {
+        return run(sent, check).exceptionallyCompose(failure -> {
+            Throwable cause = Rpc.unwrap(failure);
+            boolean isWrongGroup = HomeCheck.isWrongGroup(cause);
+            if (!isWrongGroup
+                    && !(cause instanceof Refusal
+                            && Homes.find(node.store().reader()).isPresent())) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            return node.readBarrier().thenCompose(_ -> {
+                try {
+                    HomeCheck.require(rows(), sent);
+                } catch (Refusal elsewhere) {
+                    return refuse(sent, elsewhere);
+                }
+                return isWrongGroup
+                        ? refuse(sent, new Refusal(ErrorCode.BUSY, cause.getMessage()))
+                        : CompletableFuture.failedFuture(failure);
+            });
+        });
     }
 
     private CompletableFuture<OmReply> run(OmCommand sent, CallCheck check) {
@@ -248,8 +367,9 @@ public final class OmService extends OzoneManagerImplBase {
                 throw OzoneException.notLeader(
                         "This OM is not the leader", node.leaderId().orElse(null));
             }
-            Reader rows = new RememberedRows(node.store().reader());
-            OmCommand command = BucketLinks.follow(rows, sent);
+            Reader rows = new RememberedRows(rows());
+            HomeCheck.require(rows, sent);
+            OmCommand command = HomeCheck.admit(rows, BucketLinks.follow(rows, sent));
             authorizer.check(command);
             OmCommand permitted;
             try {
@@ -283,7 +403,7 @@ public final class OmService extends OzoneManagerImplBase {
 
     private CompletableFuture<OmReply> replicate(Prepared prepared, OmCommand checked, CallCheck check) {
         Runnable checkRights =
-                () -> check.permit(new RememberedRows(node.store().reader()), checked, true);
+                () -> check.permit(new RememberedRows(rows()), checked, true);
         Basis basis =
                 check.restsOnObject() ? Basis.OBJECTS : check.restsOnPolicies() ? Basis.NAMES : Basis.NOTHING_ELSE;
         OmCommand command = secrets.seal(prepared.command(), node.store().reader());
@@ -328,12 +448,13 @@ public final class OmService extends OzoneManagerImplBase {
 
     private CompletableFuture<OmAnswer> answerForS3Name(OmQuery query, CallCheck check) {
         return barrier(query)
-                .thenApplyAsync(nothing -> authorizer.checkLinks(node.store().reader(), query), listThreads)
+                .thenApplyAsync(nothing -> authorizer.checkLinks(rows(), query), listThreads)
                 .thenCompose(bound -> answer(bound, check));
     }
 
     private CompletableFuture<Void> barrier(OmQuery query) {
-        return query.getAllowFollower() ? node.followerReadBarrier() : node.readBarrier();
+        return (query.getAllowFollower() ? node.followerReadBarrier() : node.readBarrier())
+                .thenRun(() -> HomeCheck.require(rows(), query));
     }
 
     private CompletableFuture<OmAnswer> answer(OmQuery query, CallCheck check) {
@@ -344,14 +465,14 @@ public final class OmService extends OzoneManagerImplBase {
             if (query.hasRenewLeases()) {
                 return barrier.thenApplyAsync(
                         nothing -> {
-                            check.permit(node.store().reader(), query, query);
-                            return recovery.renew(query.getRenewLeases());
+                            check.permit(rows(), query, query);
+                            return recovery.renew(HomeCheck.withOwnWriters(rows(), query.getRenewLeases()));
                         },
                         listThreads);
             }
             CompletableFuture<OmAnswer> read = queries.needsSnapshot(query)
                     ? barrier.thenApplyAsync(nothing -> answerAtOneMoment(query, check), listThreads)
-                    : barrier.thenApply(nothing -> answer(node.store().reader(), query, check));
+                    : barrier.thenApply(nothing -> answer(rows(), query, check));
             if (query.hasServiceList()) {
                 return read.thenApply(answer -> answer.toBuilder()
                         .setServices(answer.getServices().toBuilder().setClusterVersion(node.version()))
@@ -367,7 +488,7 @@ public final class OmService extends OzoneManagerImplBase {
     }
 
     private OmAnswer answerAtOneMoment(OmQuery query, CallCheck check) {
-        try (Snapshot snapshot = node.store().snapshot()) {
+        try (Snapshot snapshot = snapshot()) {
             return authorizer.answer(check, queries, snapshot, query).orElseGet(() -> answer(snapshot, query, check));
         }
     }

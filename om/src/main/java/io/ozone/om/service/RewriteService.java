@@ -1,5 +1,10 @@
 package io.ozone.om.service;
 
+import io.ozone.wire.om.GroupState;
+import io.ozone.om.home.Homes;
+import io.ozone.om.state.OmTables;
+import io.ozone.kv.Reader;
+
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
@@ -41,7 +46,16 @@ public final class RewriteService extends OmRewritesGrpc.OmRewritesImplBase {
 
     @Override
     public void takeRewrites(TakeRewritesRequest request, StreamObserver<RewriteBatch> observer) {
-        answer(observer, () -> work.take(request));
+        answer(observer, () -> withGroups(work.take(request)));
+    }
+
+    /** So a pause at the root holds for all groups. */
+    private RewriteBatch withGroups(RewriteBatch batch) {
+        Reader rows = node.store().reader();
+        GroupState state = Homes.stateOf(rows);
+        return state.getName().equals(Homes.ROOT) && !rows.contains(OmTables.META, OmTables.REWRITES_PAUSED)
+                ? batch.toBuilder().addAllGroups(state.getOthersList()).build()
+                : batch;
     }
 
     @Override

@@ -54,7 +54,7 @@ public final class SavedRows {
         if (Snapshots.summary(stored, place.name().bucketRow()).getDeleting() == 0
                 || first(stored, place.name(), place.snapshot()).isEmpty()) {
             put(stored, place, value);
-            SharedBlocks.hold(stored, value);
+            SharedBlocks.hold(stored, place.name().bucketRow(), value);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.ozone.om.snapshot;
 
+import io.ozone.om.home.MoveLog;
+
 import io.ozone.common.block.Segments;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
@@ -71,7 +73,7 @@ public final class SharedBlocks {
     public static void forward(Tx stored, String bucketRow, Block block, Block copy) {
         SharedBlock shared = find(stored, block).orElseThrow();
         long bytes = Quotas.replicatedBytes(copy.getLength(), copy.getReplication());
-        store(stored, block, shared.toBuilder().setForward(copy).setReplicatedBytes(bytes));
+        store(stored, bucketRow, block, shared.toBuilder().setForward(copy).setReplicatedBytes(bytes));
         count(stored, bucketRow, shared.getLive() == 0 ? bytes - shared.getReplicatedBytes() : 0);
         Bucket bucket = stored.get(OmTables.BUCKETS, bucketRow).orElseThrow();
         if (!bucket.getForwardsBlocks()) {
@@ -86,10 +88,10 @@ public final class SharedBlocks {
     }
 
     /** @param saved a value whose blocks were live until this command */
-    static void hold(Tx stored, Key saved) {
+    static void hold(Tx stored, String bucketRow, Key saved) {
         for (Block block : saved.getBlocksList()) {
             SharedBlock.Builder shared = covering(stored, saved, block);
-            store(stored, block, shared.setSaved(shared.getSaved() + 1));
+            store(stored, bucketRow, block, shared.setSaved(shared.getSaved() + 1));
         }
     }
 
@@ -103,7 +105,7 @@ public final class SharedBlocks {
         for (Block block : value.getBlocksList()) {
             SharedBlock.Builder shared = covering(stored, value, block);
             revivedBytes += shared.getLive() == 0 ? shared.getReplicatedBytes() : 0;
-            store(stored, block, shared.setLive(shared.getLive() + 1));
+            store(stored, bucketRow, block, shared.setLive(shared.getLive() + 1));
         }
         count(stored, bucketRow, -revivedBytes);
     }
@@ -126,7 +128,7 @@ public final class SharedBlocks {
             if (shared == null || firstSegment > shared.getLaterSegments()) {
                 free.add(block);
             } else if (firstSegment == 0) {
-                store(stored, block, shared.toBuilder().setLive(shared.getLive() - 1));
+                store(stored, bucketRow, block, shared.toBuilder().setLive(shared.getLive() - 1));
                 if (shared.getLive() == 1 && shared.getSaved() == 0) {
                     free.add(resolve(shared, block));
                 } else if (shared.getLive() == 1) {
@@ -145,7 +147,7 @@ public final class SharedBlocks {
         long freeBytes = 0;
         for (Block block : saved.getBlocksList()) {
             SharedBlock shared = find(stored, block).orElseThrow();
-            store(stored, block, shared.toBuilder().setSaved(shared.getSaved() - 1));
+            store(stored, bucketRow, block, shared.toBuilder().setSaved(shared.getSaved() - 1));
             if (shared.getSaved() == 1 && shared.getLive() == 0) {
                 free.add(resolve(shared, block));
                 freeBytes += shared.getReplicatedBytes();
@@ -155,7 +157,8 @@ public final class SharedBlocks {
         return free;
     }
 
-    private static void store(Tx stored, Block block, SharedBlock.Builder shared) {
+    private static void store(Tx stored, String bucketRow, Block block, SharedBlock.Builder shared) {
+        MoveLog.beforeChange(stored, bucketRow, OmTables.SHARED_BLOCKS, row(block.getId()));
         if (shared.getSaved() == 0 && shared.getLive() <= (shared.hasForward() ? 0 : 1)) {
             stored.delete(OmTables.SHARED_BLOCKS, row(block.getId()));
         } else {

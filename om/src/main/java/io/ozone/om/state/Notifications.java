@@ -87,16 +87,21 @@ public final class Notifications {
                 .map(NotificationRule::getTarget)
                 .distinct()
                 .forEach(target -> {
-                    NotificationTarget row = tx.get(OmTables.NOTIFICATION_TARGETS, Rows.target(target))
-                            .orElse(NotificationTarget.getDefaultInstance());
-                    tx.put(
-                            OmTables.NOTIFICATION_TARGETS,
-                            Rows.target(target),
-                            row.toBuilder().setLimit(limit).build());
+                    addTarget(tx, target, limit);
                     if (!rules.getUntested()) {
                         enqueue(tx, stamp, target, described(stamp, caller, bucket, NotificationEvent.TEST_EVENT));
                     }
                 });
+    }
+
+    /** @param limit most events queued for it */
+    public static void addTarget(Tx tx, String target, long limit) {
+        NotificationTarget row = tx.get(OmTables.NOTIFICATION_TARGETS, Rows.target(target))
+                .orElse(NotificationTarget.getDefaultInstance());
+        tx.put(
+                OmTables.NOTIFICATION_TARGETS,
+                Rows.target(target),
+                row.toBuilder().setLimit(limit).build());
     }
 
     private static NotificationRules rules(Tx tx, Bucket bucket) {

@@ -1,5 +1,10 @@
 package io.ozone.om.state;
 
+import io.ozone.wire.om.GroupState;
+import io.ozone.wire.om.Home;
+import io.ozone.wire.om.Move;
+import io.ozone.wire.om.StoredRow;
+
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
@@ -98,7 +103,11 @@ public final class OmTables {
     public static final Table<String, DeletedDirectory> DELETED_DIRECTORIES =
             new Table<>("deletedDirectoryTable", Codec.TEXT, Codec.message(DeletedDirectory.parser()));
 
-    /** Id of a directory in or below which a file was written → its row in {@link #KEYS}. */
+    /** /volume/bucket/id of a directory in or below which a file was written → its row in {@link #KEYS}. */
+    public static final Table<String, String> DIRECTORY_PATHS =
+            new Table<>("directoryPathTable", Codec.TEXT, Codec.TEXT);
+
+    /** As {@link #DIRECTORY_PATHS} before cluster version 4, by the id alone. Ids are unique only within a group. */
     public static final Table<Long, String> DIRECTORY_LINKS = new Table<>("directoryLinkTable", Codec.LONG, Codec.TEXT);
 
     /** The row that a file will have in {@link #KEYS} → the sessions that are creating it. */
@@ -197,6 +206,20 @@ public final class OmTables {
     /** {@link Rows#versionId} → the number of each row in {@link #VERSIONS} that stores its id. */
     public static final Table<String, Long> VERSION_IDS = new Table<>("versionIdTable", Codec.TEXT, Codec.LONG);
 
+    /** One row: this group's name, and the other groups. */
+    public static final Table<String, GroupState> GROUPS =
+            new Table<>("groupTable", Codec.TEXT, Codec.message(GroupState.parser()));
+
+    /** /volume/bucket → which group serves the bucket, and this group's part in its move. */
+    public static final Table<String, Home> HOMES = new Table<>("homeTable", Codec.TEXT, Codec.message(Home.parser()));
+
+    /** /volume/bucket → the move that the root runs. */
+    public static final Table<String, Move> MOVES = new Table<>("moveTable", Codec.TEXT, Codec.message(Move.parser()));
+
+    /** /volume/bucket/sequence number → the name of a row that has changed during a move. */
+    public static final Table<String, StoredRow> MOVE_LOG =
+            new Table<>("moveLogTable", Codec.TEXT, Codec.message(StoredRow.parser()));
+
     /** Name → when a background task with a long interval has last run, or how far it is. */
     public static final Table<String, TaskProgress> TASKS =
             new Table<>("taskTable", Codec.TEXT, Codec.message(TaskProgress.parser()));
@@ -280,6 +303,11 @@ public final class OmTables {
                     FOLLOWERS,
                     VERSION_IDS,
                     SETTLED_KEYS,
+                    DIRECTORY_PATHS,
+                    GROUPS,
+                    HOMES,
+                    MOVES,
+                    MOVE_LOG,
                     META));
 
     private OmTables() {}

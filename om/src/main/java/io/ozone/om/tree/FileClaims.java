@@ -77,7 +77,7 @@ public final class FileClaims {
     }
 
     public static boolean areIn(Reader stored, String bucketRow, Key directory) {
-        if (!DirectoryLinks.exists(stored, directory)) {
+        if (!DirectoryLinks.exists(stored, bucketRow, directory)) {
             return false;
         }
         try (Cursor<String, FileClaim> claims =
@@ -88,7 +88,7 @@ public final class FileClaims {
 
     /** Shows the name and the session of each claim in a directory. */
     public static void forEachIn(Reader stored, String bucketRow, Key directory, BiConsumer<String, Key> visitor) {
-        if (!DirectoryLinks.exists(stored, directory)) {
+        if (!DirectoryLinks.exists(stored, bucketRow, directory)) {
             return;
         }
         try (Cursor<String, FileClaim> claims =

@@ -35,13 +35,17 @@ public final class TreeTx extends TreeReader implements Tx {
 
     public TreeTx(Tx tx, Stamp stamp) {
         super(tx);
-        this.tx = new DirectoryLinks.Cleaning(tx);
+        this.tx = new DirectoryLinks.Cleaning(tx, stamp.version());
         this.stamp = stamp;
     }
 
     /** The transaction of a command, which always is one of these. */
     public static TreeTx of(Tx tx) {
         return (TreeTx) tx;
+    }
+
+    int version() {
+        return stamp.version();
     }
 
     @Override

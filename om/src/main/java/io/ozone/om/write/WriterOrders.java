@@ -1,5 +1,7 @@
 package io.ozone.om.write;
 
+import io.ozone.om.home.Homes;
+
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.WriterOrder;
@@ -28,9 +30,13 @@ public final class WriterOrders {
 
     /** The {@link WriterOrder} of a file that is created now. */
     long nextWriterOrder() {
-        long applied = node.lastNumber();
+        long applied = lastNumber();
         long next = lastOrder.updateAndGet(last -> Math.max(last, WriterOrder.ofEntry(applied)) + 1);
-        return Math.min(next, WriterOrder.ofEntry(node.lastNumber() + 1) - 1);
+        return Math.min(next, WriterOrder.ofEntry(lastNumber() + 1) - 1);
+    }
+
+    private long lastNumber() {
+        return Homes.stateOf(node.store().reader()).getNumberOffset() + node.lastNumber();
     }
 
     /** Adds the order of the writer that begins with this check of a file to the check's answer. */

@@ -17,6 +17,7 @@ final class AccessRules {
             Map.entry("ozone.raft.RaftAdmin", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.raft.RaftAdmin/GetGroup", Set.of(Party.USERS, Party.ACCESS_KEYS, Party.RECON)),
             Map.entry("ozone.om.OmEntries", Set.of(Party.OM)),
+            Map.entry("ozone.om.OmGroups", Set.of(Party.OM)),
             Map.entry("ozone.om.OmBackups", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.om.OmRewrites", Set.of(Party.GATEWAYS)),
             Map.entry(

@@ -8,14 +8,14 @@ import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Volume;
 
 /** Counters of buckets that are not in the buckets' own rows: those of their volume, and the number of all buckets. */
-final class BucketCounts {
+public final class BucketCounts {
     private BucketCounts() {}
 
     static long all(Tx tx) {
         return tx.get(OmTables.META, OmTables.BUCKET_COUNT).orElse(0L);
     }
 
-    static void change(Tx tx, Volume volume, int moreBuckets, long morePromised) {
+    public static void change(Tx tx, Volume volume, int moreBuckets, long morePromised) {
         tx.put(
                 OmTables.VOLUMES,
                 Rows.volume(volume.getName()),
@@ -29,7 +29,7 @@ final class BucketCounts {
     }
 
     /** A volume is a directory of buckets. */
-    static Volume withChangedEntries(Volume volume, Stamp stamp) {
+    public static Volume withChangedEntries(Volume volume, Stamp stamp) {
         return stamp.version() < ClusterVersion.FILE_LEASES
                 ? volume
                 : volume.toBuilder()

@@ -27,7 +27,7 @@ public final class AppendFile {
         Key file = ClosedFiles.require(tx, bucket, command.getPath());
         Tx stored = TreeTx.of(tx).stored();
         String path = command.getPath();
-        DirectoryLinks.addAbove(stored, bucket, path);
+        DirectoryLinks.addAbove(TreeTx.of(tx), bucket, path);
         tx.put(
                 OmTables.KEYS,
                 Rows.key(command.getVolume(), command.getBucket(), path),

@@ -99,7 +99,7 @@ public final class CreateKey {
                     open.setLease(command.getFile().getLease())
                             .setPinned(!command.getFile().getCreateParents())
                             .build());
-            DirectoryLinks.addAbove(TreeTx.of(tx).stored(), bucket, command.getKey());
+            DirectoryLinks.addAbove(TreeTx.of(tx), bucket, command.getKey());
         }
         tx.put(OmTables.OPEN_KEYS, row, open.build());
         OpenedKey.Builder opened = OpenedKey.newBuilder()

@@ -120,7 +120,7 @@ public final class SyncedFiles {
                                 .setDirectoryId(parent.key().getDirectoryId())
                                 .build()));
         if (file.getLease() != 0) {
-            DirectoryLinks.addAbove(TreeTx.of(tx).stored(), bucket, to);
+            DirectoryLinks.addAbove(TreeTx.of(tx), bucket, to);
             return file;
         }
         return file.toBuilder().setOtherName(other.isEmpty() ? "" : opened).build();

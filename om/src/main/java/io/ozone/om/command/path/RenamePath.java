@@ -54,7 +54,7 @@ public final class RenamePath {
         String name = to.substring(to.lastIndexOf('/') + 1);
         Directories.checkName(name, to);
         Key renamed = SyncedFiles.renamed(tx, bucket, from.path(), to, renamed(from, stamp, command));
-        boolean linked = DirectoryLinks.exists(stored, from.key());
+        boolean linked = DirectoryLinks.exists(stored, Rows.bucketOf(from.row()), from.key());
         stored.delete(OmTables.KEYS, from.row());
         TreeTx.of(tx)
                 .count(
@@ -70,7 +70,7 @@ public final class RenamePath {
                         from.isDirectory() ? name + "/" : name),
                 renamed);
         if (linked) {
-            DirectoryLinks.addAbove(stored, bucket, to + "/");
+            DirectoryLinks.addAbove(TreeTx.of(tx), bucket, to + "/");
         }
         VacatedNames.add(tx, stamp, whole, bucket, from.name());
         if (!from.isDirectory()) {

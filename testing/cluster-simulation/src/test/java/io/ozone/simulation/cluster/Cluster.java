@@ -87,6 +87,7 @@ final class Cluster {
             site.put("ozone.scm.initial.cluster.version", Integer.toString(ClusterVersion.OLDEST));
         }
         daemons.forEach(daemon -> daemon.settings.putAll(site));
+        plan.otherGroups().forEach(this::addGroup);
         for (int i = 0; i < plan.datanodes(); i++) {
             addDatanode();
         }
@@ -110,6 +111,27 @@ final class Cluster {
         site.put(
                 prefix + ".nodes.service",
                 all(role).stream().map(Daemon::toString).collect(Collectors.joining(",")));
+    }
+
+    /** Clients and the other daemons have no setting for it. */
+    private void addGroup(String group) {
+        Map<String, String> own = new TreeMap<>(site);
+        for (int i = 1; i <= plan.oms(); i++) {
+            Daemon om = newMachine(Role.OM, group + i);
+            om.group = group;
+            om.settings.put("ozone.om.node.id", om.toString());
+            own.put("ozone.om.address." + group + "." + om, om.machine.address());
+            daemons.add(om);
+        }
+        own.put("ozone.om.service.ids", group);
+        own.put(
+                "ozone.om.nodes." + group,
+                omsOf(group).stream().map(Daemon::toString).collect(Collectors.joining(",")));
+        omsOf(group).forEach(om -> om.settings.putAll(own));
+    }
+
+    List<Daemon> omsOf(String group) {
+        return all(Role.OM).stream().filter(om -> om.group.equals(group)).toList();
     }
 
     Daemon addDatanode() {

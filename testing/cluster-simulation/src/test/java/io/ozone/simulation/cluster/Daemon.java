@@ -63,6 +63,9 @@ final class Daemon {
     boolean seesErrors;
     /** Whether it is empty, and must join its group. */
     boolean joins;
+    /** Of an OM; empty = the root. */
+    String group = "";
+
     /** Known once the datanode has started. */
     String uuid = "";
 

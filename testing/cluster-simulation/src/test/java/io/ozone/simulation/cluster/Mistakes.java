@@ -78,7 +78,8 @@ final class Mistakes {
         clone.settings.putAll(original.settings);
         if (original.role != Role.DATANODE) {
             String service = original.role == Role.OM ? "ozone.om" : "ozone.scm";
-            clone.settings.put(service + ".address.service." + original, clone.machine.address());
+            String id = original.group.isEmpty() ? "service" : original.group;
+            clone.settings.put(service + ".address." + id + "." + original, clone.machine.address());
         }
         original.dataDisks.forEach(any -> clone.addDisk());
         Directories.move(backup, clone.home);
@@ -119,7 +120,9 @@ final class Mistakes {
 
     /** A majority starts with {@code --init} on the wrong, empty directories, while the others are down. */
     void initializeEmpty(Role role, Duration span) {
-        List<Daemon> members = cluster.all(role);
+        List<Daemon> all = cluster.all(role);
+        List<Daemon> members =
+                role == Role.OM ? cluster.omsOf(all.get(random.nextInt(all.size())).group) : all;
         if (!usesWrongDirectories) {
             whileFree(members, () -> runOnWrongDirectories(members, span, member -> {}));
         }

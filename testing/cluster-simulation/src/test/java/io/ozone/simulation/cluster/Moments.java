@@ -1,5 +1,7 @@
 package io.ozone.simulation.cluster;
 
+import java.util.function.Consumer;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
@@ -29,6 +31,7 @@ final class Moments extends TurboFilter {
 
     private final Map<String, Duration> registered = new HashMap<>();
     private boolean sticking;
+    private Consumer<String> onMoveStep = step -> {};
 
     record Moment(String machine, String line) {}
 
@@ -39,6 +42,11 @@ final class Moments extends TurboFilter {
     /** While this is on, a third of the threads that log a line stand still there for up to 40 seconds. */
     void setSticking(boolean on) {
         sticking = on;
+    }
+
+    /** The listener runs in the root's leader, before that sends the step. */
+    void onMoveStep(Consumer<String> listener) {
+        onMoveStep = listener;
     }
 
     /** When an SCM has first accepted a process of this datanode's machine. */
@@ -58,6 +66,9 @@ final class Moments extends TurboFilter {
     @Override
     public FilterReply decide(
             Marker marker, Logger logger, Level level, String line, Object[] values, Throwable cause) {
+        if (logger.getName().equals("io.ozone.om.group.BucketMove") && level == Level.DEBUG && values != null) {
+            onMoveStep.accept(values[1].toString());
+        }
         if (line != null
                 && level.isGreaterOrEqual(Level.INFO)
                 && LOGGERS.stream().anyMatch(logger.getName()::startsWith)

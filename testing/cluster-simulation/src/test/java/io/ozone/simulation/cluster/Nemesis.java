@@ -71,7 +71,6 @@ final class Nemesis {
             return CompletableFuture.completedFuture(null);
         }
         victim.busy = true;
-        journal.count("snapshot restores with a fault");
         return CompletableFuture.runAsync(
                 () -> {
                     Scheduler.delay(Duration.ofNanos(random.nextInt(Plan.oneOf(random, 5, 20) * 1_000_000)));

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param severe whether faults may destroy all but one copy of a block, and operators may force SCM
  * @param syncs whether clients also write {@link Logs}
  * @param snapshots whether clients also write {@link Snapshots}
+ * @param otherGroups the OM groups besides the root, between which an operator moves the buckets: see {@link Moves}
  * @param rewrites whether gateways run the rewriter, and an operator gives it work: see {@link Rewrites}
  */
 record Plan(
@@ -40,7 +41,8 @@ record Plan(
         Duration duration,
         Map<String, String> settings,
         boolean snapshots,
-        boolean rewrites) {
+        boolean rewrites,
+        List<String> otherGroups) {
 
     static final int LONGEST_VALUE = 30_000;
     private static final Replication WIDE_CODE = withSmallCells("rs-3-2");
@@ -105,9 +107,14 @@ record Plan(
                 Duration.ofSeconds(Long.getLong("cluster.simulation.seconds", 900)),
                 settings(random),
                 random.nextBoolean(),
-                random.nextBoolean());
+                random.nextBoolean(),
+                new ArrayList<>());
         if (plan.rewrites) {
             plan.addRewrites(random);
+        }
+        // Backups are not implemented for several groups.
+        if (!plan.beginsAtOldestVersion() && !plan.faults.contains(Fault.DISTURBED_BACKUP) && random.nextBoolean()) {
+            plan.otherGroups.addAll(oms == 1 && random.nextBoolean() ? List.of("second", "third") : List.of("second"));
         }
         return plan;
     }
@@ -235,6 +242,7 @@ record Plan(
                         (syncs ? "; syncs" : "")
                                 + (snapshots ? "; snapshots" : "")
                                 + (rewrites ? "; rewrites" : "")
+                                + (otherGroups.isEmpty() ? "" : "; " + (otherGroups.size() + 1) + " groups")
                                 + (severe ? "; severe" : ""));
     }
 }

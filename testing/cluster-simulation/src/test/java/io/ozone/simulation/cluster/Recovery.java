@@ -64,10 +64,11 @@ final class Recovery {
         this.journal = cluster.journal;
     }
 
-    void check(Logs logs, Rewrites rewrites) {
+    void check(Logs logs, Rewrites rewrites, Moves moves) {
         await("all daemons run", this::findMissingDaemon);
         await("the operator has finished", this::finishOperations);
         await("all daemons have the newest version", this::finalizeUpgrade);
+        await("all moves have ended", moves::findUnfinished);
         await("all restores of snapshots have finished", snapshots::findUnfinishedRestore);
         await("all keys can be read", this::findUnreadableKey);
         for (Replication replication : cluster.plan.replications()) {

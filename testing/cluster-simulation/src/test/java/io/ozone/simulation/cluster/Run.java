@@ -47,6 +47,7 @@ public final class Run {
     private final Nemesis nemesis;
     private final Snapshots snapshots;
     private final Rewrites rewrites;
+    private final Moves moves;
     private final List<SimulatedProcess> programs = new ArrayList<>();
     private boolean stopping;
     private int loops;
@@ -75,6 +76,7 @@ public final class Run {
                         cluster, destruction, operator, mistakes, new SecondWriter(cluster, ledger), backups, moments),
                 moments,
                 this::startBurst);
+        moves = new Moves(cluster, nemesis, moments);
     }
 
     private static Random randomOf(long seed) {
@@ -154,11 +156,16 @@ public final class Run {
                 repeat(process, Duration.ofSeconds(40), rewrites::disturb);
             }
             await(() -> ledger.acknowledged >= FIRST_CHANGES, "the cluster takes no writes");
+            if (!plan.otherGroups().isEmpty()) {
+                moves.start();
+                repeat(startProgram("mover"), Duration.ofSeconds(60), moves::operate);
+            }
             causeFaults();
+            moves.stopFaults();
             Client reader = new Client(cluster, ledger, tolerance);
             Recovery recovery =
                     new Recovery(cluster, ledger, snapshots, reader, auditor, operator, mistakes, destruction);
-            recovery.check(logs, rewrites);
+            recovery.check(logs, rewrites, moves);
             if (backups.isPlanned()) {
                 recovery.checkRestore(backups);
             }

@@ -107,7 +107,11 @@ final class Snapshots implements Ledger.OtherBuckets {
                 .flatMap(service -> cluster.all(Daemon.Role.OM).stream()
                         .filter(om -> om.toString().equals(service.nodeId())))
                 .findFirst()
-                .map(nemesis::interrupt)
+                .filter(om -> !om.busy)
+                .map(om -> {
+                    journal.count("snapshot restores with a fault");
+                    return nemesis.interrupt(om);
+                })
                 .orElse(CompletableFuture.completedFuture(null));
     }
 

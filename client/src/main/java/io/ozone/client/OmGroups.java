@@ -1,0 +1,78 @@
+package io.ozone.client;
+
+import io.ozone.wire.om.BucketPlace;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.wire.om.JoinRootCommand;
+import io.ozone.common.peers.KnownPeers;
+import java.util.List;
+import io.ozone.wire.om.MoveBucketCommand;
+import org.jspecify.annotations.NullMarked;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmGroup;
+import io.ozone.wire.om.OmQuery;
+import io.ozone.wire.om.ServiceListQuery;
+
+/**
+ * For administrators: the OM groups of a cluster, and the moves of buckets between them. Backups and several other
+ * features are not implemented for a cluster with more than one group; {@code docs/design/groups.md} names them.
+ */
+@NullMarked
+public final class OmGroups {
+    /** The name of the group that the cluster has begun with. */
+    public static final String ROOT = "";
+
+    private final OmCalls om;
+    private final KnownPeers rootAddresses;
+
+    OmGroups(OmCalls om, KnownPeers rootAddresses) {
+        this.om = om;
+        this.rootAddresses = rootAddresses;
+    }
+
+    /**
+     * Makes an OM service of this cluster that has never been used a group. Repeat it after a failure, or to give the
+     * group other addresses.
+     *
+     * @param addresses host:port of each of its OMs
+     */
+    public void add(String name, List<String> addresses) {
+        om.requireVersion("OM groups", ClusterVersion.OM_GROUPS);
+        OmCommand.Builder add = OmCommand.newBuilder();
+        add.getAddGroupBuilder().getGroupBuilder().setName(name).addAllAddresses(addresses);
+        long family = om.submit(add).getGroups().getFamily();
+        om.submitAt(
+                addresses,
+                OmCommand.newBuilder()
+                        .setJoinRoot(JoinRootCommand.newBuilder()
+                                .setName(name)
+                                .setFamily(family)
+                                .addAllRootAddresses(rootAddresses.addresses())));
+    }
+
+    /** All but the root. */
+    public List<OmGroup> list() {
+        return om.queryLeader(OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance()))
+                .getGroups()
+                .getOthersList();
+    }
+
+    /** Begins a move, which OM then finishes by itself. {@link #find} shows how far it is. */
+    public void move(String volume, String bucket, String group) {
+        om.requireVersion("OM groups", ClusterVersion.OM_GROUPS);
+        om.submit(OmCommand.newBuilder().setMoveBucket(moving(volume, bucket).setGroup(group)));
+    }
+
+    /** Fails if the target has the bucket already. */
+    public void cancelMove(String volume, String bucket) {
+        om.submit(OmCommand.newBuilder().setMoveBucket(moving(volume, bucket)));
+    }
+
+    private static MoveBucketCommand.Builder moving(String volume, String bucket) {
+        return MoveBucketCommand.newBuilder().setName("/" + volume + "/" + bucket);
+    }
+
+    /** Follows links. */
+    public BucketPlace find(String volume, String bucket) {
+        return om.findBucket("/" + volume + "/" + bucket);
+    }
+}

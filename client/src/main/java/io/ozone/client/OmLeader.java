@@ -1,0 +1,19 @@
+package io.ozone.client;
+
+import io.ozone.common.rpc.LeaderCalls;
+import org.jspecify.annotations.NullMarked;
+import java.util.Optional;
+import io.ozone.common.rpc.Shortcut;
+
+/**
+ * The ways to call one OM group.
+ *
+ * @param brief the same peers with a short timeout, for calls whose failure the caller can work around
+ * @param anyPeer for queries, when followers may answer them. Their answers are as current as the leader's
+ */
+@NullMarked
+record OmLeader(LeaderCalls patient, LeaderCalls brief, Optional<LeaderCalls> anyPeer) {
+    OmLeader preferring(Shortcut lane) {
+        return new OmLeader(patient.preferring(lane), brief.preferring(lane), anyPeer.map(any -> any.preferring(lane)));
+    }
+}

@@ -1,0 +1,85 @@
+package io.ozone.om;
+
+import io.ozone.om.group.BucketMoves;
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.time.Clock;
+import io.ozone.raft.CommandLog;
+import io.ozone.server.DaemonThreads;
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import io.ozone.om.openfile.FileLeases;
+import io.ozone.om.service.GroupService;
+import java.util.List;
+import java.util.Map;
+import io.ozone.om.admission.NotificationTargets;
+import org.jspecify.annotations.NullMarked;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.om.service.OmService;
+import io.ozone.om.group.OtherGroups;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.om.background.Proposals;
+import io.ozone.om.group.Reporter;
+import io.ozone.om.group.RootRows;
+import io.ozone.om.block.ServiceClaim;
+import io.ozone.common.settings.Settings;
+
+/** The parts with which an OM works with the other groups of its cluster. In a cluster with one group they are idle. */
+@NullMarked
+final class OmFamily implements AutoCloseable {
+    static final String BUCKET_MOVES = "bucket-moves";
+    static final String BUCKET_REPORTS = "bucket-reports";
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final int MOST_PAGE_BYTES = 512 << 10;
+
+    /** A move waits for the root's own service, so they share no threads. */
+    private final ExecutorService moveThreads = DaemonThreads.pool("om-moves", 16);
+
+    private final ExecutorService serviceThreads = DaemonThreads.pool("om-groups", 32);
+    private final ExecutorService rootThreads = DaemonThreads.pool("om-root-rows", 8);
+    private final CommandLog<OmCommand, OmReply> node;
+    private final Map<String, String> addresses;
+    private final OtherGroups groups;
+    private final int pageBytes;
+    private final BucketMoves moves;
+    private final Reporter reporter;
+
+    /** @param addresses host:port of each OM of this group, by its Raft peer id */
+    OmFamily(
+            Settings settings,
+            String clusterId,
+            CommandLog<OmCommand, OmReply> node,
+            Channels channels,
+            Map<String, String> addresses) {
+        this.node = node;
+        this.addresses = addresses;
+        this.groups = new OtherGroups(
+                clusterId,
+                channels,
+                () -> node.store().reader(),
+                () -> addresses.values().stream().sorted().toList());
+        this.pageBytes = (int) Math.min(MOST_PAGE_BYTES, settings.get(OmSettings.RATIS_SEGMENT_SIZE) / 4);
+        this.moves = new BucketMoves(groups, new Proposals(node), moveThreads);
+        this.reporter = new Reporter(groups, node, pageBytes);
+    }
+
+    GroupService service(ServiceClaim claim, FileLeases leases, NotificationTargets targets) {
+        GroupService.Means means = new GroupService.Means(claim::beginEpoch, leases::renewAll, targets, pageBytes);
+        return new GroupService(node, groups, means, addresses, serviceThreads);
+    }
+
+    OmService.Family forClients(Clock groupClock) {
+        return new OmService.Family(new RootRows(groups, rootThreads, Clock.SYSTEM), reporter, () -> serviceThreads.execute(moves::run), groupClock);
+    }
+
+    void schedule(PeriodicTasks tasks) {
+        tasks.add(BUCKET_MOVES, INTERVAL, moves);
+        tasks.add(BUCKET_REPORTS, INTERVAL, reporter);
+    }
+
+    @Override
+    public void close() {
+        List.of(moveThreads, serviceThreads, rootThreads).forEach(ExecutorService::shutdownNow);
+    }
+}

@@ -1,0 +1,53 @@
+package io.ozone.om.admission;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.om.JoinRootCommand;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmGroup;
+import java.util.regex.Pattern;
+import io.ozone.om.state.Refusal;
+import java.security.SecureRandom;
+
+/** Checks the commands that add an OM group. */
+@NullMarked
+final class GroupAdmission {
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
+    private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,255}:\\d{1,5}");
+    private static final int MOST_ADDRESSES = 15;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private GroupAdmission() {}
+
+    static OmCommand add(OmCommand command) {
+        OmGroup group = command.getAddGroup().getGroup();
+        check(group.getName(), group.getAddressesList());
+        return command.toBuilder()
+                .setAddGroup(command.getAddGroup().toBuilder().setFamily(RANDOM.nextLong() | 1))
+                .build();
+    }
+
+    static OmCommand join(OmCommand command) {
+        JoinRootCommand join = command.getJoinRoot();
+        check(join.getName(), join.getRootAddressesList());
+        if (join.getFamily() == 0) {
+            throw new Refusal(ErrorCode.INVALID_ARGUMENT, "The root must add group " + join.getName() + " first");
+        }
+        return command;
+    }
+
+    private static void check(String name, List<String> addresses) {
+        if (!NAME.matcher(name).matches() || name.equals("root")) {
+            throw new Refusal(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "The name of a group has 1 to 63 lower-case letters, digits and hyphens, and is not 'root'");
+        }
+        if (addresses.isEmpty()
+                || addresses.size() > MOST_ADDRESSES
+                || !addresses.stream().allMatch(ADDRESS.asMatchPredicate())) {
+            throw new Refusal(
+                    ErrorCode.INVALID_ARGUMENT, "A group has 1 to " + MOST_ADDRESSES + " addresses, each as host:port");
+        }
+    }
+}

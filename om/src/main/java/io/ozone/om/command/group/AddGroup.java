@@ -1,0 +1,78 @@
+package io.ozone.om.command.group;
+
+import io.ozone.wire.om.AddGroupCommand;
+import io.ozone.om.home.BucketTables;
+import io.ozone.kv.Cursor;
+import io.ozone.om.state.DeletionHolds;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.om.GroupState;
+import io.ozone.om.home.Homes;
+import io.ozone.wire.om.JoinRootCommand;
+import io.ozone.wire.om.OmGroup;
+import io.ozone.wire.om.OmReply;
+import io.ozone.kv.Reader;
+import io.ozone.om.state.Refusal;
+import io.ozone.raft.state.Stamp;
+import java.util.stream.Stream;
+import io.ozone.kv.Tx;
+
+/** Makes an unused OM service a group of a root. The root learns of it first, and both commands can be repeated. */
+public final class AddGroup {
+    private AddGroup() {}
+
+    public static OmReply add(Tx tx, Stamp stamp, AddGroupCommand command) {
+        requireNoBackups(tx);
+        GroupState.Builder state = Homes.stateOf(tx).toBuilder();
+        if (state.getFamily() == 0) {
+            state.setFamily(command.getFamily());
+        }
+        groupIn(state, command.getGroup().getName())
+                .clearAddresses()
+                .addAllAddresses(command.getGroup().getAddressesList());
+        return store(tx, state);
+    }
+
+    public static OmReply join(Tx tx, Stamp stamp, JoinRootCommand command) {
+        GroupState known = Homes.stateOf(tx);
+        boolean isSame = known.getFamily() == command.getFamily() && known.getName().equals(command.getName());
+        if (!isSame && (known.getFamily() != 0 || isUsed(tx))) {
+            throw new Refusal(
+                    ErrorCode.INVALID_STATE,
+                    "These OMs are in use, so they can't become group " + command.getName()
+                            + ". Name the addresses of a new OM service");
+        }
+        requireNoBackups(tx);
+        GroupState.Builder state = known.toBuilder().setName(command.getName()).setFamily(command.getFamily());
+        groupIn(state, Homes.ROOT).clearAddresses().addAllAddresses(command.getRootAddressesList());
+        return store(tx, state);
+    }
+
+    private static boolean isUsed(Reader rows) {
+        return Stream.concat(BucketTables.OF_ROOT.stream(), BucketTables.BELOW_BUCKET.stream())
+                .anyMatch(table -> {
+                    try (Cursor<String, ?> found = rows.scan(table, null, null)) {
+                        return found.next();
+                    }
+                });
+    }
+
+    /** Another group would free the blocks that a backup of this one needs. */
+    private static void requireNoBackups(Reader rows) {
+        if (!DeletionHolds.all(rows).isEmpty()) {
+            throw new Refusal(
+                    ErrorCode.NOT_IMPLEMENTED, "These OMs have a backup, which is not implemented for several groups");
+        }
+    }
+
+    static OmGroup.Builder groupIn(GroupState.Builder state, String name) {
+        return state.getOthersBuilderList().stream()
+                .filter(group -> group.getName().equals(name))
+                .findFirst()
+                .orElseGet(() -> state.addOthersBuilder().setName(name));
+    }
+
+    private static OmReply store(Tx tx, GroupState.Builder state) {
+        Homes.store(tx, state.build());
+        return OmReply.newBuilder().setGroups(state).build();
+    }
+}

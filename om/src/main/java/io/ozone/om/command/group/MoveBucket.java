@@ -1,0 +1,97 @@
+package io.ozone.om.command.group;
+
+import io.ozone.wire.om.Bucket;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.om.home.Homes;
+import io.ozone.wire.om.Move;
+import io.ozone.wire.om.MoveBucketCommand;
+import io.ozone.wire.om.MoveStepCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.om.state.OmTables;
+import java.util.Optional;
+import io.ozone.kv.Reader;
+import io.ozone.om.state.Refusal;
+import io.ozone.raft.state.Stamp;
+import io.ozone.kv.Tx;
+
+/** The root's record of a move. Its leader takes the steps. */
+public final class MoveBucket {
+    private MoveBucket() {}
+
+    public static OmReply apply(Tx tx, Stamp stamp, MoveBucketCommand command) {
+        String row = command.getName();
+        Optional<Move> running = tx.get(OmTables.MOVES, row);
+        if (!command.hasGroup()) {
+            giveUp(tx, running.orElseThrow(() -> refusal("Bucket " + row + " is not moving")));
+            return OmReply.getDefaultInstance();
+        }
+        String target = command.getGroup();
+        if (!target.equals(Homes.ROOT) && Homes.findGroup(Homes.stateOf(tx), target).isEmpty()) {
+            throw new Refusal(ErrorCode.INVALID_ARGUMENT, "There is no OM group " + target);
+        }
+        requireMovable(tx, row);
+        String source = Homes.homeOf(tx, row).getRoute().getGroup();
+        if (running.isPresent() && !running.get().getTarget().equals(target)) {
+            throw refusal(
+                    "Bucket " + row + " is still moving to " + Homes.describe(running.get().getTarget()));
+        }
+        if (running.isEmpty() && !source.equals(target)) {
+            tx.put(
+                    OmTables.MOVES,
+                    row,
+                    Move.newBuilder()
+                            .setBucket(row)
+                            .setNumber(stamp.index())
+                            .setSource(source)
+                            .setTarget(target)
+                            .build());
+        }
+        return OmReply.getDefaultInstance();
+    }
+
+    private static void giveUp(Tx tx, Move move) {
+        if (move.hasOwner() && move.getOwner().equals(move.getTarget())) {
+            throw refusal("Bucket " + move.getBucket() + " has arrived already; move it back when this move has ended");
+        }
+        decide(tx, move, move.getSource(), "An administrator has cancelled the move");
+    }
+
+    private static void decide(Tx tx, Move move, String owner, String failure) {
+        if (!move.hasOwner()) {
+            tx.put(
+                    OmTables.MOVES,
+                    move.getBucket(),
+                    move.toBuilder().setOwner(owner).setFailure(failure).build());
+        }
+    }
+
+    static void takeStep(Tx tx, MoveStepCommand command) {
+        Move sent = command.getMove();
+        tx.get(OmTables.MOVES, sent.getBucket())
+                .filter(move -> move.getNumber() == sent.getNumber())
+                .ifPresent(move -> {
+                    if (command.getStep() == MoveStepCommand.Step.END) {
+                        tx.delete(OmTables.MOVES, move.getBucket());
+                    } else {
+                        decide(tx, move, sent.getOwner(), sent.getFailure());
+                    }
+                });
+    }
+
+    static void requireMovable(Reader stored, String row) {
+        Bucket bucket = stored.get(OmTables.BUCKETS, row)
+                .orElseThrow(() -> new Refusal(ErrorCode.BUCKET_NOT_FOUND, "There is no bucket " + row));
+        if (bucket.hasSource()) {
+            throw new Refusal(
+                    ErrorCode.INVALID_ARGUMENT, row + " is a link, which stays in the root group; move its bucket");
+        }
+        if (bucket.getMirrored()) {
+            throw new Refusal(
+                    ErrorCode.NOT_IMPLEMENTED, "Bucket " + row + " is a mirror, and can move after its promotion");
+        }
+    }
+
+    private static Refusal refusal(String message) {
+        return new Refusal(ErrorCode.INVALID_STATE, message);
+    }
+}

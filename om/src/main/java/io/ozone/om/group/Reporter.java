@@ -1,0 +1,125 @@
+package io.ozone.om.group;
+
+import io.ozone.om.command.group.BucketReports;
+import io.ozone.raft.CommandLog;
+import io.ozone.kv.Cursor;
+import io.ozone.common.error.ErrorCode;
+import java.util.HashMap;
+import io.ozone.wire.om.Home;
+import io.ozone.om.home.Homes;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.om.state.OmTables;
+import io.ozone.common.error.OzoneException;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.om.background.Proposals;
+import io.ozone.kv.Reader;
+import io.ozone.wire.om.ReportBucketsCommand;
+import io.ozone.wire.om.ReportBucketsRequest;
+import io.ozone.wire.om.ReportedBucket;
+import io.ozone.wire.om.RootNews;
+import io.ozone.kv.Snapshot;
+import io.ozone.om.home.StoredRows;
+
+/** Tells the root which rows of this group's buckets have changed, and takes the root's news. */
+public final class Reporter implements PeriodicTasks.Task {
+    private static final Logger LOG = LoggerFactory.getLogger(Reporter.class);
+
+    private final OtherGroups groups;
+    private final CommandLog<OmCommand, OmReply> node;
+    private final int mostBytes;
+
+    /** What the root has taken from this process, by the buckets' rows. Only the task uses it. */
+    private final Map<String, ReportedBucket> taken = new HashMap<>();
+
+    /** @param mostBytes of one report */
+    public Reporter(OtherGroups groups, CommandLog<OmCommand, OmReply> node, int mostBytes) {
+        this.groups = groups;
+        this.node = node;
+        this.mostBytes = mostBytes;
+    }
+
+    @Override
+    public void run() throws InterruptedException {
+        if (!node.isLeader() || Homes.stateOf(node.store().reader()).getName().equals(Homes.ROOT)) {
+            taken.clear();
+            return;
+        }
+        try {
+            ReportBucketsCommand report = read(null);
+            RootNews news = send(report);
+            report.getBucketsList().forEach(bucket -> taken.put(bucket.getRow().getKey(), bucket));
+            news.getDeferredList().forEach(taken::remove);
+            learn(news);
+        } catch (OzoneException e) {
+            if (e.code().retry() == ErrorCode.Retry.NEVER) {
+                throw e;
+            }
+            LOG.debug("The root group gets the next report: {}", e.getMessage());
+        }
+    }
+
+    /** Returns when the root has the bucket's present row, or knows of its deletion. */
+    public void reportNow(String bucketRow) {
+        try {
+            if (send(read(bucketRow)).getDeferredCount() == 0) {
+                return;
+            }
+        } catch (OzoneException e) {
+            // The client must not take a hint at the root's leader for one at this group's.
+            throw ErrorCode.NOT_READY.failure("The root group does not answer: %s", e.getMessage());
+        }
+        throw ErrorCode.BUSY.failure("The root group has not taken the change of bucket %s yet", bucketRow);
+    }
+
+    /** @param only null = all buckets that the root lacks, as far as they fit */
+    private ReportBucketsCommand read(@Nullable String only) {
+        ReportBucketsCommand.Builder report = ReportBucketsCommand.newBuilder();
+        try (Snapshot rows = node.store().snapshot();
+                Cursor<String, Home> homes = rows.scan(OmTables.HOMES, only, null)) {
+            String name = Homes.stateOf(rows).getName();
+            report.getGroupBuilder()
+                    .setName(name)
+                    .addAllAddresses(groups.ownAddresses())
+                    .setReported(rows.applied().index());
+            for (int bytes = 0; bytes < mostBytes && homes.next(); ) {
+                Home home = homes.value();
+                ReportedBucket bucket = ReportedBucket.newBuilder()
+                        .setRow(StoredRows.read(rows, OmTables.BUCKETS, homes.key()))
+                        .setNumber(home.getRoute().getNumber())
+                        .build();
+                boolean isOwn = home.getRoute().getGroup().equals(name)
+                        && (bucket.getRow().hasValue() || home.getDeleted());
+                if (isOwn && (only == null ? !bucket.equals(taken.get(homes.key())) : only.equals(homes.key()))) {
+                    report.addBuckets(bucket);
+                    bytes += bucket.getSerializedSize();
+                }
+            }
+        }
+        return report.build();
+    }
+
+    private RootNews send(ReportBucketsCommand report) {
+        return groups.call(
+                Homes.ROOT,
+                (stub, to) -> stub.reportBuckets(ReportBucketsRequest.newBuilder()
+                        .setTo(to)
+                        .setCommand(report)
+                        .build()));
+    }
+
+    private void learn(RootNews news) throws InterruptedException {
+        Reader rows = node.store().reader();
+        List<String> addresses =
+                Homes.findGroup(Homes.stateOf(rows), Homes.ROOT).orElseThrow().getAddressesList();
+        if (!addresses.equals(news.getRootAddressesList())
+                || !BucketReports.ownerQuotas(rows).equals(news.getOwnerQuotasList())) {
+            new Proposals(node).propose(OmCommand.newBuilder().setRootNews(news).build());
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.ozone.om.home;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.om.GroupState;
+import java.util.HashMap;
+import io.ozone.wire.om.Home;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.ozone.wire.om.OmGroup;
+import io.ozone.om.state.OmTables;
+import java.util.Optional;
+import io.ozone.kv.Reader;
+import io.ozone.om.state.Refusal;
+import io.ozone.wire.om.Route;
+import io.ozone.kv.Tx;
+
+/** Says which buckets this group serves. It remembers what it has read, so it suits one command or one moment. */
+public final class Homes {
+    /** The name of the root. */
+    public static final String ROOT = "";
+
+    private static final String STATE = "state";
+
+    private final Reader stored;
+    private final GroupState state;
+    private final Map<String, Home> known = new HashMap<>();
+
+    private Homes(Reader stored, GroupState state) {
+        this.stored = stored;
+        this.state = state;
+    }
+
+    /** Empty = the cluster has one group. */
+    public static Optional<Homes> find(Reader stored) {
+        return stored.get(OmTables.GROUPS, STATE).map(state -> new Homes(stored, state));
+    }
+
+    /** That of a cluster with one group is the default instance. */
+    public static GroupState stateOf(Reader stored) {
+        return stored.get(OmTables.GROUPS, STATE).orElse(GroupState.getDefaultInstance());
+    }
+
+    public static void store(Tx tx, GroupState state) {
+        tx.put(OmTables.GROUPS, STATE, state);
+    }
+
+    public static Home homeOf(Reader stored, String bucketRow) {
+        return stored.get(OmTables.HOMES, bucketRow).orElse(Home.getDefaultInstance());
+    }
+
+    public static Optional<OmGroup> findGroup(GroupState state, String name) {
+        return state.getOthersList().stream()
+                .filter(group -> group.getName().equals(name))
+                .findFirst();
+    }
+
+    /** For messages. */
+    public static String describe(String group) {
+        return group.equals(ROOT) ? "the root group" : "group " + group;
+    }
+
+    /** For what would miss the buckets of other groups. */
+    public static void requireOneGroup(Reader stored, String what) {
+        if (find(stored).isPresent()) {
+            throw new Refusal(ErrorCode.NOT_IMPLEMENTED, what + " are not implemented for several OM groups");
+        }
+    }
+
+    public GroupState state() {
+        return state;
+    }
+
+    public boolean isRoot() {
+        return state.getName().equals(ROOT);
+    }
+
+    public Home of(String bucketRow) {
+        return known.computeIfAbsent(bucketRow, row -> homeOf(stored, row));
+    }
+
+    /** Whether the rows under this name count. Those of a deleted bucket do, until they are purged. */
+    public boolean hasRows(String bucketRow) {
+        Home home = of(bucketRow);
+        return home.getRoute().getGroup().equals(state.getName()) && home.getPhase() != Home.Phase.FROZEN;
+    }
+
+    /**
+     * @param route null = the caller knows none, and so has sent this call to no other group
+     * @throws Refusal WRONG_GROUP, which is final for the route
+     */
+    public void requireServed(String bucketRow, @Nullable Route route) {
+        Home home = of(bucketRow);
+        if (!hasRows(bucketRow) || home.getDeleted() || (route != null && !route.equals(home.getRoute()))) {
+            throw elsewhere(bucketRow);
+        }
+    }
+
+    Refusal elsewhere(String bucketRow) {
+        return new Refusal(
+                ErrorCode.WRONG_GROUP,
+                "Bucket " + bucketRow
+                        + (of(bucketRow).getPhase() == Home.Phase.FROZEN
+                                ? " is moving to another OM group"
+                                : " has moved between OM groups"));
+    }
+}

@@ -1,0 +1,204 @@
+package io.ozone.om.service;
+
+import io.ozone.wire.om.Addressee;
+import java.util.ArrayList;
+import io.ozone.om.command.group.BucketReports;
+import io.ozone.raft.CommandLog;
+import io.ozone.om.state.Counters;
+import io.ozone.kv.Cursor;
+import io.ozone.common.error.ErrorCode;
+import java.util.concurrent.Executor;
+import io.ozone.om.home.HomeTx;
+import io.ozone.om.home.Homes;
+import io.ozone.wire.om.LastPage;
+import java.util.List;
+import java.util.Map;
+import io.ozone.wire.om.MovePage;
+import io.ozone.wire.om.MovePageRequest;
+import io.ozone.wire.om.MoveStepCommand;
+import io.ozone.wire.om.MoveStepReply;
+import io.ozone.wire.om.MoveStepRequest;
+import io.ozone.om.command.group.MovedRows;
+import io.ozone.om.admission.NotificationTargets;
+import org.jspecify.annotations.NullMarked;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmGroupsGrpc;
+import io.ozone.wire.om.OmReply;
+import io.ozone.om.group.OtherGroups;
+import io.ozone.om.background.Proposals;
+import io.ozone.kv.Reader;
+import io.ozone.om.state.Refusal;
+import io.ozone.wire.om.ReportBucketsCommand;
+import io.ozone.wire.om.ReportBucketsRequest;
+import io.ozone.wire.om.RootNews;
+import io.ozone.wire.om.RootRowsReply;
+import io.ozone.wire.om.RootRowsRequest;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.kv.Snapshot;
+import io.ozone.wire.om.StoredRow;
+import io.ozone.om.home.StoredRows;
+import io.grpc.stub.StreamObserver;
+import io.ozone.kv.Table;
+
+/** The gRPC service for the OMs of the other groups. */
+@NullMarked
+public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
+    /** Below the size of a message. */
+    private static final int MOST_ROOT_BYTES = 3 << 20;
+
+    /**
+     * What the steps of a move need from the rest of the OM.
+     *
+     * @param beginEpoch returns when SCM refuses every earlier copy of this group
+     * @param renewFileLeases gives the writers of all open files a whole period
+     * @param pageBytes a page must fit into a log entry of the target, whose settings are taken to be the same
+     */
+    public record Means(Runnable beginEpoch, Runnable renewFileLeases, NotificationTargets targets, int pageBytes) {}
+
+    private interface Work<T> {
+        T run() throws InterruptedException;
+    }
+
+    private final CommandLog<OmCommand, OmReply> node;
+    private final OtherGroups groups;
+    private final Means means;
+    private final Map<String, String> addressOfPeer;
+    private final Executor threads;
+
+    /** @param addressOfPeer as in {@link OmService} */
+    public GroupService(
+            CommandLog<OmCommand, OmReply> node,
+            OtherGroups groups,
+            Means means,
+            Map<String, String> addressOfPeer,
+            Executor threads) {
+        this.node = node;
+        this.groups = groups;
+        this.means = means;
+        this.addressOfPeer = addressOfPeer;
+        this.threads = threads;
+    }
+
+    @Override
+    public void takeMoveStep(MoveStepRequest request, StreamObserver<MoveStepReply> observer) {
+        answer(observer, request.getTo(), () -> {
+            MoveStepCommand.Builder step = request.getCommand().toBuilder();
+            if (step.getPage().hasLast()) {
+                admit(step.getPageBuilder().getLastBuilder());
+            }
+            if (step.getStep() == MoveStepCommand.Step.SETTLE) {
+                means.renewFileLeases.run();
+            }
+            MoveStepReply reply = submit(OmCommand.newBuilder().setMoveStep(step)).getMoveStep();
+            if (request.getBeginsEpoch()) {
+                means.beginEpoch.run();
+            }
+            return reply;
+        });
+    }
+
+    private void admit(LastPage.Builder last) {
+        for (String target : last.getNotifiedList()) {
+            if (!means.targets.names().contains(target)) {
+                throw new Refusal(
+                        ErrorCode.CONFIGURATION,
+                        "The bucket sends events to " + target
+                                + ", which the target's OMs lack in ozone.om.notification.webhook.names");
+            }
+        }
+        last.setNotificationLimit(means.targets.limit());
+    }
+
+    @Override
+    public void readMovePage(MovePageRequest request, StreamObserver<MovePage> observer) {
+        answer(observer, request.getTo(), () -> {
+            try (Snapshot rows = node.store().snapshot()) {
+                return MovedRows.read(rows, request.getMove(), request.getAfter(), means.pageBytes);
+            }
+        });
+    }
+
+    @Override
+    public void reportBuckets(ReportBucketsRequest request, StreamObserver<RootNews> observer) {
+        answer(observer, request.getTo(), () -> {
+            ReportBucketsCommand report = request.getCommand();
+            boolean hasNews = report.getBucketsCount() > 0
+                    || Homes.findGroup(
+                                    Homes.stateOf(node.store().reader()),
+                                    report.getGroup().getName())
+                            .filter(known -> known.getReported() != 0
+                                    && known.getAddressesList()
+                                            .equals(report.getGroup().getAddressesList()))
+                            .isEmpty();
+            RootNews news = hasNews
+                    ? submit(OmCommand.newBuilder().setReportBuckets(report)).getRootNews()
+                    : RootNews.getDefaultInstance();
+            return news.toBuilder()
+                    .addAllRootAddresses(groups.ownAddresses())
+                    .addAllOwnerQuotas(BucketReports.ownerQuotas(node.store().reader()))
+                    .build();
+        });
+    }
+
+    @Override
+    public void readRootRows(RootRowsRequest request, StreamObserver<RootRowsReply> observer) {
+        answer(observer, request.getTo(), () -> {
+            try (Snapshot rows = node.store().snapshot()) {
+                RootRowsReply.Builder reply =
+                        RootRowsReply.newBuilder().setRevision(Counters.get(rows, HomeTx.ROOT_REVISION));
+                if (!request.getTable().isEmpty()) {
+                    reply.addAllRows(read(rows, StoredRows.table(request.getTable()), request));
+                }
+                return reply.build();
+            }
+        });
+    }
+
+    private static List<StoredRow> read(Reader stored, Table<String, Object> table, RootRowsRequest request) {
+        if (!request.getIsPrefix()) {
+            return List.of(StoredRows.read(stored, table, request.getKey()));
+        }
+        List<StoredRow> found = new ArrayList<>();
+        try (Cursor<String, Object> rows = stored.scan(table, request.getKey(), null)) {
+            for (int bytes = 0; rows.next(); bytes += found.getLast().getSerializedSize()) {
+                if (bytes > MOST_ROOT_BYTES) {
+                    throw new Refusal(
+                            ErrorCode.ENTITY_TOO_LARGE,
+                            "The rows " + request.getKey() + " of " + table.name() + " take more than 3 MB");
+                }
+                found.add(StoredRows.of(table, rows.key(), rows.value()));
+            }
+        }
+        return found;
+    }
+
+    private OmReply submit(OmCommand.Builder command) throws InterruptedException {
+        OmReply reply = new Proposals(node).submit(command.build());
+        if (!reply.getError().isEmpty()) {
+            throw OmService.failureOf(reply);
+        }
+        return reply;
+    }
+
+    private <T> void answer(StreamObserver<T> observer, Addressee to, Work<T> work) {
+        var _ = node.readBarrier()
+                .thenApplyAsync(
+                        _ -> {
+                            groups.requireAddressee(node.store().reader(), to);
+                            try {
+                                return work.run();
+                            } catch (InterruptedException e) {
+                                Thread.currentThread().interrupt();
+                                throw ErrorCode.NOT_READY.failure("This OM is stopping");
+                            }
+                        },
+                        threads)
+                .whenComplete((reply, failure) -> {
+                    if (failure == null) {
+                        Rpc.reply(observer, reply);
+                    } else {
+                        Rpc.fail(observer, OmService.named(Rpc.unwrap(failure), node, addressOfPeer));
+                    }
+                });
+    }
+}
