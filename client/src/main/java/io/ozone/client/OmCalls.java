@@ -199,6 +199,11 @@ final class OmCalls {
         send(routes.connect(addresses).patient(), command, client.callIds().incrementAndGet());
     }
 
+    /** As {@link #submitAt}. */
+    OmAnswer queryAt(List<String> addresses, OmQuery.Builder query) {
+        return ask(routes.connect(addresses), query, false);
+    }
+
     OmAnswer query(OmQuery.Builder query) {
         return routed(query, true);
     }
@@ -221,7 +226,7 @@ final class OmCalls {
             }
         }
         Route route = Route.newBuilder().setGroup(group).build();
-        OmAnswer answer = ask(route, group.isEmpty() ? query : query.setRoute(route), allowsFollower);
+        OmAnswer answer = ask(routes.leaderOf(route), group.isEmpty() ? query : query.setRoute(route), allowsFollower);
         routes.learn(answer.getGroups());
         return answer;
     }
@@ -237,13 +242,12 @@ final class OmCalls {
     private OmAnswer routed(OmQuery.Builder query, boolean allowsFollower) {
         Optional<String> bucket = BucketCalls.bucketOf(query);
         return bucket.isEmpty()
-                ? ask(OmRoutes.ROOT, query, allowsFollower)
+                ? ask(routes.leaderOf(OmRoutes.ROOT), query, allowsFollower)
                 : routes.follow(
-                        bucket.get(), route -> ask(route, query.setRoute(route), allowsFollower), this::findBucket);
+                        bucket.get(), route -> ask(routes.leaderOf(route), query.setRoute(route), allowsFollower), this::findBucket);
     }
 
-    private OmAnswer ask(Route route, OmQuery.Builder query, boolean allowsFollower) {
-        OmLeader group = routes.leaderOf(route);
+    private OmAnswer ask(OmLeader group, OmQuery.Builder query, boolean allowsFollower) {
         Optional<LeaderCalls> followers = allowsFollower ? group.anyPeer() : Optional.empty();
         if (mirror.getSnapshot() != 0 || mirror.getClaim() != 0) {
             query.setMirror(mirror);

@@ -1,5 +1,10 @@
 package io.ozone.client;
 
+import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.om.GroupState;
+import io.ozone.wire.om.OmAnswer;
+import java.security.SecureRandom;
+
 import io.ozone.wire.om.BucketPlace;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.om.JoinRootCommand;
@@ -37,16 +42,28 @@ public final class OmGroups {
      */
     public void add(String name, List<String> addresses) {
         om.requireVersion("OM groups", ClusterVersion.OM_GROUPS);
-        OmCommand.Builder add = OmCommand.newBuilder();
-        add.getAddGroupBuilder().getGroupBuilder().setName(name).addAllAddresses(addresses);
-        long family = om.submit(add).getGroups().getFamily();
+        OmQuery.Builder services = OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance());
+        OmAnswer root = om.queryLeader(services);
+        String clusterId = om.queryAt(addresses, services).getServices().getClusterId();
+        if (!clusterId.equals(root.getServices().getClusterId())) {
+            throw ErrorCode.WRONG_CLUSTER.failure(
+                    "The OMs at %s belong to cluster %s. Initialise them with this cluster's SCMs",
+                    String.join(",", addresses), clusterId);
+        }
+        GroupState known = root.getGroups();
+        long family = known.getFamily() != 0 ? known.getFamily() : new SecureRandom().nextLong() | 1;
         om.submitAt(
                 addresses,
                 OmCommand.newBuilder()
                         .setJoinRoot(JoinRootCommand.newBuilder()
                                 .setName(name)
                                 .setFamily(family)
-                                .addAllRootAddresses(rootAddresses.addresses())));
+                                .addAllRootAddresses(rootAddresses.addresses())
+                                .setIsKnown(known.getOthersList().stream()
+                                        .anyMatch(group -> group.getName().equals(name)))));
+        OmCommand.Builder add = OmCommand.newBuilder();
+        add.getAddGroupBuilder().setFamily(family).getGroupBuilder().setName(name).addAllAddresses(addresses);
+        om.submit(add);
     }
 
     /** All but the root. */

@@ -16,28 +16,25 @@ final class GroupAdmission {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
     private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,255}:\\d{1,5}");
     private static final int MOST_ADDRESSES = 15;
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private GroupAdmission() {}
 
     static OmCommand add(OmCommand command) {
         OmGroup group = command.getAddGroup().getGroup();
-        check(group.getName(), group.getAddressesList());
-        return command.toBuilder()
-                .setAddGroup(command.getAddGroup().toBuilder().setFamily(RANDOM.nextLong() | 1))
-                .build();
+        check(group.getName(), command.getAddGroup().getFamily(), group.getAddressesList());
+        return command;
     }
 
     static OmCommand join(OmCommand command) {
         JoinRootCommand join = command.getJoinRoot();
-        check(join.getName(), join.getRootAddressesList());
-        if (join.getFamily() == 0) {
-            throw new Refusal(ErrorCode.INVALID_ARGUMENT, "The root must add group " + join.getName() + " first");
-        }
+        check(join.getName(), join.getFamily(), join.getRootAddressesList());
         return command;
     }
 
-    private static void check(String name, List<String> addresses) {
+    private static void check(String name, long family, List<String> addresses) {
+        if (family == 0) {
+            throw new Refusal(ErrorCode.INVALID_ARGUMENT, "The family of a group must not be 0");
+        }
         if (!NAME.matcher(name).matches() || name.equals("root")) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,

@@ -1,5 +1,9 @@
 package io.ozone.om.command.group;
 
+import java.util.List;
+import io.ozone.om.state.OmTables;
+import io.ozone.kv.Table;
+
 import io.ozone.wire.om.AddGroupCommand;
 import io.ozone.om.home.BucketTables;
 import io.ozone.kv.Cursor;
@@ -16,16 +20,17 @@ import io.ozone.raft.state.Stamp;
 import java.util.stream.Stream;
 import io.ozone.kv.Tx;
 
-/** Makes an unused OM service a group of a root. The root learns of it first, and both commands can be repeated. */
+/** Makes an unused OM service a group of a root. The root learns of it last, and both commands can be repeated. */
 public final class AddGroup {
     private AddGroup() {}
 
     public static OmReply add(Tx tx, Stamp stamp, AddGroupCommand command) {
         requireNoBackups(tx);
         GroupState.Builder state = Homes.stateOf(tx).toBuilder();
-        if (state.getFamily() == 0) {
-            state.setFamily(command.getFamily());
+        if (state.getFamily() != 0 && state.getFamily() != command.getFamily()) {
+            throw new Refusal(ErrorCode.ATOMIC_WRITE_CONFLICT, "Another group was added meanwhile; add this one again");
         }
+        state.setFamily(command.getFamily());
         groupIn(state, command.getGroup().getName())
                 .clearAddresses()
                 .addAllAddresses(command.getGroup().getAddressesList());
@@ -35,7 +40,13 @@ public final class AddGroup {
     public static OmReply join(Tx tx, Stamp stamp, JoinRootCommand command) {
         GroupState known = Homes.stateOf(tx);
         boolean isSame = known.getFamily() == command.getFamily() && known.getName().equals(command.getName());
-        if (!isSame && (known.getFamily() != 0 || isUsed(tx))) {
+        if (!isSame && command.getIsKnown()) {
+            throw new Refusal(
+                    ErrorCode.INVALID_STATE,
+                    "The cluster has a group " + command.getName() + ", and these OMs are not its own");
+        }
+        // An attempt that has not reached the root leaves the name.
+        if (!isSame && (isUsed(tx) || (known.getFamily() != 0 && !known.getName().equals(command.getName())))) {
             throw new Refusal(
                     ErrorCode.INVALID_STATE,
                     "These OMs are in use, so they can't become group " + command.getName()
@@ -48,7 +59,8 @@ public final class AddGroup {
     }
 
     private static boolean isUsed(Reader rows) {
-        return Stream.concat(BucketTables.OF_ROOT.stream(), BucketTables.BELOW_BUCKET.stream())
+        return Stream.of(BucketTables.OF_ROOT, BucketTables.BELOW_BUCKET, List.<Table<String, ?>>of(OmTables.HOMES))
+                .flatMap(List::stream)
                 .anyMatch(table -> {
                     try (Cursor<String, ?> found = rows.scan(table, null, null)) {
                         return found.next();

@@ -1,5 +1,7 @@
 package io.ozone.integration.access;
 
+import io.ozone.integration.group.OtherGroup;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.client.OzoneClient;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Drives S3 and native calls against one {@link AccessModel}, in buckets with random rules: first while they are split,
  * and then when they are unified. {@code explain} must agree with both, and {@code unify} must list what changes.
+ * Every second bucket is in another OM group than the identities, volumes and links.
  */
 @Timeout(3600)
 final class AccessSimulationIT {
@@ -35,12 +38,16 @@ final class AccessSimulationIT {
         try (EmbeddedCluster cluster = SecureEndpoints.cluster(directory).start()) {
             cluster.awaitWritable(Duration.ofSeconds(60));
             SecureEndpoints endpoints = SecureEndpoints.of(cluster);
-            try (OzoneClient administrator = endpoints.administrator()) {
+            try (OzoneClient administrator = endpoints.administrator();
+                    var _ = new OtherGroup(cluster, "second")) {
                 administrator.access().setNewBucketsUnified(false);
                 List<Way> all = List.of(Way.values());
                 for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
                     AccessWorld world = new AccessWorld(endpoints, seed);
                     try (AccessTrial trial = new AccessTrial(world, List.of(all, all), REQUESTS)) {
+                        if (seed % 2 == 0) {
+                            OtherGroup.move(administrator, world.volume, world.bucket, "second");
+                        }
                         seen.addAll(trial.runRound(true));
                         assertThatThePlanListsEveryChange(world);
                         administrator.access().setUnified(world.volume, world.bucket, true);

@@ -1,0 +1,2 @@
+/** Clusters with several OM groups. */
+package io.ozone.integration.group;
