@@ -1,7 +1,5 @@
 package io.ozone.client;
 
-import java.util.Set;
-
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.RenewLeasesQuery;
 import io.ozone.wire.om.RenewedLeases;
@@ -10,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -122,8 +121,8 @@ final class LeaseRenewer {
                 .flatMap(session -> session.asGrowingWriter().stream())
                 .limit(MAX_CHECKED_WRITERS)
                 .forEach(query::addGrowing);
-        RenewedLeases renewed =
-                om.queryGroup(group, OmQuery.newBuilder().setRenewLeases(query), false).getLeases();
+        RenewedLeases renewed = om.queryGroup(group, OmQuery.newBuilder().setRenewLeases(query), false)
+                .getLeases();
         periodMillis = renewed.getPeriodMillis();
         renewed.getDoubtfulList().stream()
                 .map(watched::get)

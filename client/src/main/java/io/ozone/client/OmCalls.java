@@ -1,33 +1,32 @@
 package io.ozone.client;
 
-import io.ozone.common.peers.BucketCalls;
-import io.ozone.wire.om.BucketPlace;
-import io.ozone.wire.om.FindBucketQuery;
-import io.ozone.wire.om.GroupState;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import io.ozone.wire.om.OmGroup;
-import io.ozone.wire.om.Route;
-
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.BucketCalls;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.Shortcut;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.Caller;
+import io.ozone.wire.om.BucketPlace;
+import io.ozone.wire.om.FindBucketQuery;
+import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.MirrorWrite;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.OzoneManagerGrpc;
+import io.ozone.wire.om.Route;
 import io.ozone.wire.om.ServiceListQuery;
 import io.ozone.wire.security.LoginGrpc;
 import io.ozone.wire.security.LoginGrpc.LoginBlockingStub;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,11 +60,7 @@ final class OmCalls {
     /** What all users of one client share. */
     private record Client(ByteString id, AtomicLong callIds, AtomicInteger version, Supplier<String> ownDatanode) {}
 
-    OmCalls(
-            OmRoutes routes,
-            String user,
-            SecureRandom random,
-            Supplier<String> ownDatanode) {
+    OmCalls(OmRoutes routes, String user, SecureRandom random, Supplier<String> ownDatanode) {
         this(
                 routes,
                 user,
@@ -116,14 +111,7 @@ final class OmCalls {
     /** The same calls, as those of a gateway. Only gateways use OM's lane, which has a thread for each connection. */
     OmCalls ofGateway(Shortcut lane) {
         return new OmCalls(
-                routes.preferring(lane),
-                user,
-                origin,
-                Kind.GATEWAY,
-                baseGeneration,
-                bucketId,
-                mirror,
-                client);
+                routes.preferring(lane), user, origin, Kind.GATEWAY, baseGeneration, bucketId, mirror, client);
     }
 
     /** The same calls, whose commands hold only for this generation of their key. */
@@ -190,7 +178,10 @@ final class OmCalls {
         routes.learn(groups);
         for (OmGroup group : groups.getOthersList()) {
             Route route = Route.newBuilder().setGroup(group.getName()).build();
-            send(routes.leaderOf(route).patient(), command.setRoute(route), client.callIds().incrementAndGet());
+            send(
+                    routes.leaderOf(route).patient(),
+                    command.setRoute(route),
+                    client.callIds().incrementAndGet());
         }
     }
 
@@ -244,7 +235,9 @@ final class OmCalls {
         return bucket.isEmpty()
                 ? ask(routes.leaderOf(OmRoutes.ROOT), query, allowsFollower)
                 : routes.follow(
-                        bucket.get(), route -> ask(routes.leaderOf(route), query.setRoute(route), allowsFollower), this::findBucket);
+                        bucket.get(),
+                        route -> ask(routes.leaderOf(route), query.setRoute(route), allowsFollower),
+                        this::findBucket);
     }
 
     private OmAnswer ask(OmLeader group, OmQuery.Builder query, boolean allowsFollower) {
@@ -280,7 +273,14 @@ final class OmCalls {
     private OmReply submit(Function<OmLeader, LeaderCalls> through, OmCommand.Builder command) {
         Optional<String> bucket = BucketCalls.bucketOf(command);
         if (bucket.isEmpty()) {
-            return send(through.apply(routes.leaderOf(OmRoutes.ROOT)), command, client.callIds().incrementAndGet());
+            if (command.hasCreateBucket()) {
+                // The new bucket may then go to any group.
+                command.setRoute(OmRoutes.ROOT);
+            }
+            return send(
+                    through.apply(routes.leaderOf(OmRoutes.ROOT)),
+                    command,
+                    client.callIds().incrementAndGet());
         }
         // A group may remember its refusal under the id, so another route needs another one.
         Map<Route, Long> ids = new HashMap<>(2);

@@ -1,21 +1,20 @@
 package io.ozone.client;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.om.GroupState;
-import io.ozone.wire.om.OmAnswer;
-import java.security.SecureRandom;
-
-import io.ozone.wire.om.BucketPlace;
-import io.ozone.common.version.ClusterVersion;
-import io.ozone.wire.om.JoinRootCommand;
 import io.ozone.common.peers.KnownPeers;
-import java.util.List;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.wire.om.BucketPlace;
+import io.ozone.wire.om.GroupState;
+import io.ozone.wire.om.JoinRootCommand;
 import io.ozone.wire.om.MoveBucketCommand;
-import org.jspecify.annotations.NullMarked;
+import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.ServiceListQuery;
+import java.security.SecureRandom;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * For administrators: the OM groups of a cluster, and the moves of buckets between them. Backups and several other
@@ -62,7 +61,11 @@ public final class OmGroups {
                                 .setIsKnown(known.getOthersList().stream()
                                         .anyMatch(group -> group.getName().equals(name)))));
         OmCommand.Builder add = OmCommand.newBuilder();
-        add.getAddGroupBuilder().setFamily(family).getGroupBuilder().setName(name).addAllAddresses(addresses);
+        add.getAddGroupBuilder()
+                .setFamily(family)
+                .getGroupBuilder()
+                .setName(name)
+                .addAllAddresses(addresses);
         om.submit(add);
     }
 
@@ -73,10 +76,15 @@ public final class OmGroups {
                 .getOthersList();
     }
 
-    /** Begins a move, which OM then finishes by itself. {@link #find} shows how far it is. */
-    public void move(String volume, String bucket, String group) {
+    /**
+     * Begins a move, which OM then finishes by itself. {@link #find} shows how far it is.
+     *
+     * @param force also if clients of a release before 0.4 use the bucket, which can't follow it
+     */
+    public void move(String volume, String bucket, String group, boolean force) {
         om.requireVersion("OM groups", ClusterVersion.OM_GROUPS);
-        om.submit(OmCommand.newBuilder().setMoveBucket(moving(volume, bucket).setGroup(group)));
+        om.submit(OmCommand.newBuilder()
+                .setMoveBucket(moving(volume, bucket).setGroup(group).setForce(force)));
     }
 
     /** Fails if the target has the bucket already. */

@@ -1,9 +1,9 @@
 package io.ozone.client;
 
 import io.ozone.common.rpc.LeaderCalls;
-import org.jspecify.annotations.NullMarked;
-import java.util.Optional;
 import io.ozone.common.rpc.Shortcut;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The ways to call one OM group.

@@ -1,21 +1,21 @@
 package io.ozone.client;
 
-import io.ozone.wire.om.BucketPlace;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
 import io.ozone.common.error.ErrorCode;
-import java.util.function.Function;
-import io.ozone.wire.om.GroupState;
-import io.ozone.common.peers.KnownPeers;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.Map;
-import org.jspecify.annotations.NullMarked;
-import java.util.Objects;
 import io.ozone.common.error.OzoneException;
-import io.ozone.wire.om.Route;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Shortcut;
+import io.ozone.wire.om.BucketPlace;
+import io.ozone.wire.om.GroupState;
+import io.ozone.wire.om.Route;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the OM group of each bucket. A call goes to the root until that refuses it, so a cluster with one group costs
@@ -65,7 +65,8 @@ final class OmRoutes {
                 ? root
                 : leaders.computeIfAbsent(
                         route.getGroup(),
-                        group -> connect.apply(KnownPeers.following(() -> Objects.requireNonNull(addresses.get(group)))));
+                        group -> connect.apply(
+                                KnownPeers.following(() -> Objects.requireNonNull(addresses.get(group)))));
     }
 
     /** For OMs that the root does not name yet. */

@@ -1,7 +1,5 @@
 package io.ozone.client;
 
-import java.util.function.Function;
-
 import io.ozone.client.datanode.Datanodes;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
@@ -80,6 +78,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,34 +1,37 @@
 package io.ozone.om;
 
-import io.ozone.om.group.BucketMoves;
 import io.ozone.common.rpc.Channels;
+import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
-import io.ozone.raft.CommandLog;
-import io.ozone.server.DaemonThreads;
-import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import io.ozone.om.openfile.FileLeases;
-import io.ozone.om.service.GroupService;
-import java.util.List;
-import java.util.Map;
 import io.ozone.om.admission.NotificationTargets;
-import org.jspecify.annotations.NullMarked;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.OmReply;
-import io.ozone.om.service.OmService;
-import io.ozone.om.group.OtherGroups;
-import io.ozone.server.PeriodicTasks;
 import io.ozone.om.background.Proposals;
+import io.ozone.om.block.ServiceClaim;
+import io.ozone.om.group.BucketMoves;
+import io.ozone.om.group.OldClients;
+import io.ozone.om.group.OtherGroups;
+import io.ozone.om.group.Placement;
 import io.ozone.om.group.Reporter;
 import io.ozone.om.group.RootRows;
-import io.ozone.om.block.ServiceClaim;
-import io.ozone.common.settings.Settings;
+import io.ozone.om.openfile.FileLeases;
+import io.ozone.om.service.Family;
+import io.ozone.om.service.GroupService;
+import io.ozone.raft.CommandLog;
+import io.ozone.server.DaemonThreads;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import org.jspecify.annotations.NullMarked;
 
 /** The parts with which an OM works with the other groups of its cluster. In a cluster with one group they are idle. */
 @NullMarked
 final class OmFamily implements AutoCloseable {
     static final String BUCKET_MOVES = "bucket-moves";
     static final String BUCKET_REPORTS = "bucket-reports";
+    static final String OLD_CLIENTS = "old-clients";
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final int MOST_PAGE_BYTES = 512 << 10;
@@ -44,15 +47,24 @@ final class OmFamily implements AutoCloseable {
     private final int pageBytes;
     private final BucketMoves moves;
     private final Reporter reporter;
+    private final Placement placement = new Placement(Clock.SYSTEM);
+    private final OldClients oldClients;
+    private final Clock clock;
 
-    /** @param addresses host:port of each OM of this group, by its Raft peer id */
+    /**
+     * @param clock that of the log's entries
+     * @param addresses host:port of each OM of this group, by its Raft peer id
+     */
     OmFamily(
             Settings settings,
             String clusterId,
             CommandLog<OmCommand, OmReply> node,
+            Clock clock,
             Channels channels,
             Map<String, String> addresses) {
         this.node = node;
+        this.clock = clock;
+        this.oldClients = new OldClients(clock);
         this.addresses = addresses;
         this.groups = new OtherGroups(
                 clusterId,
@@ -65,17 +77,20 @@ final class OmFamily implements AutoCloseable {
     }
 
     GroupService service(ServiceClaim claim, FileLeases leases, NotificationTargets targets) {
-        GroupService.Means means = new GroupService.Means(claim::beginEpoch, leases::renewAll, targets, pageBytes);
+        GroupService.Means means =
+                new GroupService.Means(claim::beginEpoch, leases::renewAll, placement::hear, targets, pageBytes);
         return new GroupService(node, groups, means, addresses, serviceThreads);
     }
 
-    OmService.Family forClients(Clock groupClock) {
-        return new OmService.Family(new RootRows(groups, rootThreads, Clock.SYSTEM), reporter, () -> serviceThreads.execute(moves::run), groupClock);
+    Family forClients() {
+        RootRows rootRows = new RootRows(groups, rootThreads, Clock.SYSTEM);
+        return new Family(rootRows, reporter, placement, oldClients, () -> serviceThreads.execute(moves::run), clock);
     }
 
     void schedule(PeriodicTasks tasks) {
         tasks.add(BUCKET_MOVES, INTERVAL, moves);
         tasks.add(BUCKET_REPORTS, INTERVAL, reporter);
+        tasks.add(OLD_CLIENTS, Duration.ofMinutes(1), () -> oldClients.record(new Proposals(node)));
     }
 
     @Override

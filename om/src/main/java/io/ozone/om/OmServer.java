@@ -1,7 +1,5 @@
 package io.ozone.om;
 
-import io.ozone.wire.om.OmGroupsGrpc;
-
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
@@ -70,6 +68,7 @@ import io.ozone.server.trace.Tracing;
 import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmGroupsGrpc;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.OmRewritesGrpc;
 import io.ozone.wire.om.OzoneManagerGrpc;
@@ -111,7 +110,8 @@ public final class OmServer implements AutoCloseable {
     static final String SERVICE_CLAIM = "service-claim";
     private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(1);
     /** Other OMs and Recon make this call all the time. */
-    private static final Set<String> OF_DAEMONS = Set.of("GET_GROUP", "FIND_LANE", "TAKE_MOVE_STEP", "READ_MOVE_PAGE", "REPORT_BUCKETS", "READ_ROOT_ROWS");
+    private static final Set<String> OF_DAEMONS =
+            Set.of("GET_GROUP", "FIND_LANE", "TAKE_MOVE_STEP", "READ_MOVE_PAGE", "REPORT_BUCKETS", "READ_ROOT_ROWS");
 
     private final OpenParts parts = new OpenParts();
     private final OmPeers peers;
@@ -301,8 +301,8 @@ public final class OmServer implements AutoCloseable {
             CallThreads callThreads = new CallThreads(() -> node.store().exceedsCache(), readers);
             service.beginCallsOn(callThreads);
             OmFamily family =
-                    parts.add(new OmFamily(settings, identity.version().clusterId(), node, channels, addresses));
-            service.belongTo(family.forClients(clock));
+                    parts.add(new OmFamily(settings, identity.version().clusterId(), node, clock, channels, addresses));
+            service.belongTo(family.forClients());
             RewriteWork work = new RewriteWork(
                     proposals,
                     new RewriteSearch(Clock.SYSTEM, settings.get(OmSettings.REWRITE_LEASE)),

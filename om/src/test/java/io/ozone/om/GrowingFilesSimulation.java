@@ -14,6 +14,7 @@ import io.ozone.om.command.key.SyncedFiles;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.DeletedDirectories;
+import io.ozone.om.tree.DirectoryLinks;
 import io.ozone.om.tree.TreeReader;
 import io.ozone.raft.state.Stamp;
 import io.ozone.simulation.MemoryStore;
@@ -218,10 +219,11 @@ class GrowingFilesSimulation {
                         .build());
             }
             try (var claims = store.reader().scan(OmTables.FILE_CLAIMS, null, null);
-                    var links = store.reader().scan(OmTables.DIRECTORY_LINKS, null, null)) {
+                    var links = store.reader().scan(OmTables.DIRECTORY_PATHS, null, null)) {
                 assertThat(claims.next()).as("a claim is left").isFalse();
                 while (links.next()) {
                     assertThat(store.reader().get(OmTables.KEYS, links.value()).map(Key::getDirectoryId))
+                            .map(id -> DirectoryLinks.row(Rows.bucketOf(links.value()), id))
                             .contains(links.key());
                 }
             }

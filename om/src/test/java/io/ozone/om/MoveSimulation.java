@@ -1,27 +1,26 @@
 package io.ozone.om;
 
-import io.ozone.kv.Applied;
-import io.ozone.om.check.Invariants;
-import java.util.List;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.OmReply;
-import io.ozone.om.command.OmStateMachine;
-import io.ozone.om.state.OmTables;
-import java.util.Random;
-import io.ozone.om.state.Rows;
-import java.util.Set;
-import java.util.SplittableRandom;
-import io.ozone.raft.state.Stamp;
-import java.util.stream.Stream;
-import io.ozone.kv.Table;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import java.util.TreeSet;
-import io.ozone.kv.Tx;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.kv.Applied;
+import io.ozone.kv.Table;
+import io.ozone.kv.Tx;
+import io.ozone.om.check.Invariants;
+import io.ozone.om.command.OmStateMachine;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
+import io.ozone.raft.state.Stamp;
 import io.ozone.simulation.MemoryStore;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Runs a {@link ShadowMove} beside all kinds of commands. {@code -Dom.simulation.seeds} and {@code

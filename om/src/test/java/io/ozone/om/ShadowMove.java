@@ -1,40 +1,39 @@
 package io.ozone.om;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ozone.kv.Applied;
-import java.util.ArrayList;
 import io.ozone.kv.Codec;
-import io.ozone.wire.om.DeletedBlocks;
-import java.util.function.Function;
-import io.ozone.wire.om.Home;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Table;
+import io.ozone.kv.Tx;
+import io.ozone.om.command.OmStateMachine;
+import io.ozone.om.command.group.MovedRows;
 import io.ozone.om.home.Homes;
+import io.ozone.om.home.StoredRows;
+import io.ozone.om.snapshot.SharedBlocks;
+import io.ozone.om.state.OmTables;
+import io.ozone.raft.state.Stamp;
+import io.ozone.simulation.MemoryStore;
+import io.ozone.wire.om.DeletedBlocks;
+import io.ozone.wire.om.Home;
 import io.ozone.wire.om.Key;
-import java.util.List;
-import java.util.Map;
 import io.ozone.wire.om.Move;
 import io.ozone.wire.om.MovePage;
 import io.ozone.wire.om.MoveStepCommand;
-import io.ozone.om.command.group.MovedRows;
+import io.ozone.wire.om.MoveStepCommand.Step;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
-import io.ozone.om.command.OmStateMachine;
-import io.ozone.om.state.OmTables;
-import java.util.Random;
-import io.ozone.kv.Reader;
-import java.util.Set;
 import io.ozone.wire.om.SharedBlock;
-import io.ozone.om.snapshot.SharedBlocks;
-import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.StoredRow;
-import io.ozone.om.home.StoredRows;
-import java.util.stream.Stream;
-import io.ozone.kv.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
-import io.ozone.kv.Tx;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.ozone.simulation.MemoryStore;
-import io.ozone.wire.om.MoveStepCommand.Step;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Moves a bucket of a simulated root to another group, in steps between the simulation's own commands. Each move is
@@ -147,7 +146,8 @@ final class ShadowMove {
         }
         Map<String, Object> expected = rowsOf(source);
         Map<String, Object> arrived = rowsOf(target.reader());
-        for (StoredRow row : Homes.homeOf(target.reader(), move.getBucket()).getLast().getRowsList()) {
+        for (StoredRow row :
+                Homes.homeOf(target.reader(), move.getBucket()).getLast().getRowsList()) {
             StoredRows.valueOf(StoredRows.table(row.getTable()), row)
                     .ifPresent(value -> arrived.put(row.getTable() + row.getKey(), value));
         }
@@ -238,7 +238,9 @@ final class ShadowMove {
 
     private Home must(boolean toTarget, MoveStepCommand.Builder step) {
         OmReply reply = send(toTarget, step);
-        assertThat(reply.getError()).as("%s: %s", step.getStep(), reply.getMessage()).isEmpty();
+        assertThat(reply.getError())
+                .as("%s: %s", step.getStep(), reply.getMessage())
+                .isEmpty();
         return reply.getMoveStep().getHome();
     }
 

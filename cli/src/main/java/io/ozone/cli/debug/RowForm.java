@@ -23,10 +23,13 @@ import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.FileClaim;
 import io.ozone.wire.om.Follower;
+import io.ozone.wire.om.GroupState;
+import io.ozone.wire.om.Home;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.LinkRecord;
 import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.Move;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.OwnerQuota;
@@ -41,6 +44,7 @@ import io.ozone.wire.om.SharedBlock;
 import io.ozone.wire.om.SnapshotRestore;
 import io.ozone.wire.om.SnapshotRow;
 import io.ozone.wire.om.SnapshotSchedule;
+import io.ozone.wire.om.StoredRow;
 import io.ozone.wire.om.TaskProgress;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.UserVolumes;
@@ -131,6 +135,10 @@ final class RowForm {
             Map.entry(REMOTES, Remote.getDefaultInstance()),
             Map.entry("followerTable", Follower.getDefaultInstance()),
             Map.entry("settledKeyTable", SettledKey.getDefaultInstance()),
+            Map.entry("groupTable", GroupState.getDefaultInstance()),
+            Map.entry("homeTable", Home.getDefaultInstance()),
+            Map.entry("moveTable", Move.getDefaultInstance()),
+            Map.entry("moveLogTable", StoredRow.getDefaultInstance()),
             Map.entry("mirrorTable", Mirror.getDefaultInstance()),
             Map.entry("fences", AppliedIndex.getDefaultInstance()),
             Map.entry("segment_runs", SegmentRunRow.getDefaultInstance()),

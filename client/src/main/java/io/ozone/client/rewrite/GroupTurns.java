@@ -1,23 +1,22 @@
 package io.ozone.client.rewrite;
 
-import io.ozone.common.rpc.Channels;
-import java.time.Duration;
-import java.util.function.Function;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.peers.KnownPeers;
+import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
+import io.ozone.common.rpc.RetryPolicy;
+import io.ozone.wire.om.OmGroup;
+import io.ozone.wire.om.OmRewritesGrpc;
+import io.ozone.wire.om.OmRewritesGrpc.OmRewritesBlockingStub;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.Map;
-import io.ozone.wire.om.OmGroup;
-import io.ozone.wire.om.OmRewritesGrpc;
-import io.ozone.common.error.OzoneException;
-import io.ozone.common.rpc.RetryPolicy;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-
-import io.ozone.wire.om.OmRewritesGrpc.OmRewritesBlockingStub;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /** The OM groups from which one rewriter takes its batches, in turns. For one thread. */
 final class GroupTurns {

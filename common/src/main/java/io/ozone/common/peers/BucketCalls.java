@@ -1,20 +1,19 @@
 package io.ozone.common.peers;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageOrBuilder;
 import io.ozone.wire.om.AclObject;
 import io.ozone.wire.om.ChangeAclCommand;
 import io.ozone.wire.om.CreateBucketCommand;
 import io.ozone.wire.om.GetAclQuery;
-import java.util.HashMap;
-import java.util.Map;
-import com.google.protobuf.Message;
-import org.jspecify.annotations.NullMarked;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.MessageOrBuilder;
+import org.jspecify.annotations.NullMarked;
 
 /** Tells the calls that go to the OM group of their bucket from those that the root serves. */
 @NullMarked

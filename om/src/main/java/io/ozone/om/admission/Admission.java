@@ -154,6 +154,7 @@ public final class Admission {
                     MOVE_STEP,
                     REPORT_BUCKETS,
                     ROOT_NEWS,
+                    NOTE_OLD_CLIENT,
                     COMMAND_NOT_SET ->
                 throw new Refusal(ErrorCode.NOT_IMPLEMENTED, command.getCommandCase() + " is not for clients");
         };

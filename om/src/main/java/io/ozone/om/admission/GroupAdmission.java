@@ -1,14 +1,13 @@
 package io.ozone.om.admission;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.om.state.Refusal;
 import io.ozone.wire.om.JoinRootCommand;
-import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmGroup;
+import java.util.List;
 import java.util.regex.Pattern;
-import io.ozone.om.state.Refusal;
-import java.security.SecureRandom;
+import org.jspecify.annotations.NullMarked;
 
 /** Checks the commands that add an OM group. */
 @NullMarked

@@ -1,11 +1,10 @@
 package io.ozone.om.background;
 
-import io.ozone.om.home.ServedRows;
-
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.kv.Snapshot;
+import io.ozone.om.home.ServedRows;
 import io.ozone.raft.CommandLog;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;

@@ -1,9 +1,8 @@
 package io.ozone.om.command;
 
-import io.ozone.om.home.Homes;
-
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
+import io.ozone.om.home.Homes;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;

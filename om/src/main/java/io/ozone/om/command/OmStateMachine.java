@@ -1,13 +1,5 @@
 package io.ozone.om.command;
 
-import io.ozone.om.command.group.AddGroup;
-import io.ozone.om.command.group.BucketReports;
-import io.ozone.om.home.HomeTx;
-import io.ozone.om.home.Homes;
-import io.ozone.om.command.group.MoveBucket;
-import io.ozone.om.command.group.MoveSteps;
-import java.util.Optional;
-
 import io.ozone.kv.Tx;
 import io.ozone.om.command.acl.ChangeAcl;
 import io.ozone.om.command.bucket.CreateBucket;
@@ -19,6 +11,10 @@ import io.ozone.om.command.bucket.SetBucketLimit;
 import io.ozone.om.command.bucket.SetBucketProperty;
 import io.ozone.om.command.bucket.SetOwnerQuota;
 import io.ozone.om.command.bucket.Unify;
+import io.ozone.om.command.group.AddGroup;
+import io.ozone.om.command.group.BucketReports;
+import io.ozone.om.command.group.MoveBucket;
+import io.ozone.om.command.group.MoveSteps;
 import io.ozone.om.command.identity.ChangeIdentities;
 import io.ozone.om.command.identity.SecretUsers;
 import io.ozone.om.command.key.AbortKey;
@@ -78,21 +74,26 @@ import io.ozone.om.command.token.RenewDelegationToken;
 import io.ozone.om.command.volume.CreateVolume;
 import io.ozone.om.command.volume.DeleteVolume;
 import io.ozone.om.command.volume.SetVolumeProperty;
+import io.ozone.om.home.HomeTx;
+import io.ozone.om.home.Homes;
 import io.ozone.om.rewrite.RewriteQueue;
 import io.ozone.om.snapshot.SnapshotTx;
 import io.ozone.om.state.BucketIds;
 import io.ozone.om.state.OwnerUsage;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.RememberedRows;
+import io.ozone.om.state.Rows;
 import io.ozone.om.state.VersionIndex;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.state.CommandRegistry;
 import io.ozone.raft.state.ReplicatedState;
 import io.ozone.raft.state.Stamp;
+import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmCommand.CommandCase;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.raft.SetVersionCommand;
+import java.util.Optional;
 
 /**
  * OM's state machine: it dispatches every command to its {@code apply}, and turns a {@link Refusal} into an error
@@ -104,7 +105,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.CREATE_VOLUME, OmCommand::getCreateVolume, CreateVolume::apply)
                     .on(CommandCase.SET_VOLUME_PROPERTY, OmCommand::getSetVolumeProperty, SetVolumeProperty::apply)
                     .on(CommandCase.DELETE_VOLUME, OmCommand::getDeleteVolume, DeleteVolume::apply)
-                    .on(CommandCase.CREATE_BUCKET, CreateBucket::apply)
+                    .on(CommandCase.CREATE_BUCKET, OmStateMachine::createBucket)
                     .on(CommandCase.RECORD_LINK, OmCommand::getRecordLink, RecordLink::apply)
                     .on(CommandCase.UNIFY, OmCommand::getUnify, Unify::apply)
                     .on(CommandCase.SET_BUCKET_PROPERTY, OmCommand::getSetBucketProperty, SetBucketProperty::apply)
@@ -218,6 +219,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.MOVE_STEP, OmCommand::getMoveStep, MoveSteps::apply)
                     .on(CommandCase.REPORT_BUCKETS, OmCommand::getReportBuckets, BucketReports::take)
                     .on(CommandCase.ROOT_NEWS, OmCommand::getRootNews, BucketReports::learn)
+                    .on(CommandCase.NOTE_OLD_CLIENT, OmCommand::getNoteOldClient, MoveBucket::noteOldClient)
                     .build();
 
     @Override
@@ -225,13 +227,15 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
         try {
             Optional<Homes> homes = Homes.find(tx);
             long offset = homes.map(found -> found.state().getNumberOffset()).orElse(0L);
-            Stamp stamp = offset == 0 ? logged : new Stamp(logged.index() + offset, logged.timeMillis(), logged.version());
+            Stamp stamp =
+                    offset == 0 ? logged : new Stamp(logged.index() + offset, logged.timeMillis(), logged.version());
             if (isBetweenGroups(command)) {
                 ReadOnly.check(tx, stamp, command);
                 return commands.apply(tx, stamp, command);
             }
             // A group that has lost the bucket gives no other answer, because the client would not repeat the call.
-            Tx own = homes.map(found -> HomeTx.around(tx, found, stamp, command)).orElse(tx);
+            Tx own =
+                    homes.map(found -> HomeTx.around(tx, found, stamp, command)).orElse(tx);
             ReadOnly.check(tx, stamp, command);
             return applyInLayers(own, stamp, command);
         } catch (Refusal refusal) {
@@ -264,6 +268,15 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
         OmReply reply = UnsettledKeys.before(stored, command).orElseGet(() -> commands.apply(tree, stamp, command));
         tree.finish();
         rows.finish();
+        return reply;
+    }
+
+    private static OmReply createBucket(Tx tx, Stamp stamp, OmCommand command) {
+        OmReply reply = CreateBucket.apply(tx, stamp, command);
+        if (!command.getPlacement().isEmpty()) {
+            Bucket created = reply.getBucket();
+            MoveBucket.place(tx, stamp, Rows.bucket(created.getVolume(), created.getName()), command.getPlacement());
+        }
         return reply;
     }
 

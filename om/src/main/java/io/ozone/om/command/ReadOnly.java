@@ -1,11 +1,10 @@
 package io.ozone.om.command;
 
-import io.ozone.om.home.Homes;
-
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
 import io.ozone.om.command.mirror.MirrorCommands;
+import io.ozone.om.home.Homes;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.state.Stamp;

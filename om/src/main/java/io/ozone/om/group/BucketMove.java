@@ -1,27 +1,25 @@
 package io.ozone.om.group;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.om.Home;
+import io.ozone.common.error.OzoneException;
+import io.ozone.kv.Snapshot;
+import io.ozone.om.background.Proposals;
 import io.ozone.om.home.Homes;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.ozone.om.state.OmTables;
+import io.ozone.wire.om.Home;
 import io.ozone.wire.om.Move;
 import io.ozone.wire.om.MovePage;
 import io.ozone.wire.om.MovePageRequest;
 import io.ozone.wire.om.MoveStepCommand;
+import io.ozone.wire.om.MoveStepCommand.Step;
 import io.ozone.wire.om.MoveStepReply;
 import io.ozone.wire.om.MoveStepRequest;
 import io.ozone.wire.om.OmCommand;
-import io.ozone.om.state.OmTables;
-import java.util.Optional;
-import io.ozone.common.error.OzoneException;
-import io.ozone.om.background.Proposals;
 import io.ozone.wire.om.RowPosition;
-import io.ozone.kv.Snapshot;
+import java.util.Optional;
 import java.util.stream.Stream;
-
-import io.ozone.wire.om.MoveStepCommand.Step;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes the steps of one move, on the root's leader. All progress is in the groups' rows, so any leader continues after
@@ -57,14 +55,20 @@ final class BucketMove {
         }
         String loser = move.getOwner().equals(move.getSource()) ? move.getTarget() : move.getSource();
         // The root names the owner to clients only when that serves.
-        Stream.of(move.getOwner(), Homes.ROOT, loser).distinct().forEach(group -> take(group, Step.SETTLE));
-        // The owner refuses to delete the bucket until its own last step.
-        for (String group : List.of(loser, move.getOwner())) {
-            while (take(group, Step.DROP).getHome().getPhase() != Home.Phase.SETTLED) {
-                requireLeadership();
-            }
+        Stream.of(move.getOwner(), Homes.ROOT).distinct().forEach(group -> take(group, Step.SETTLE));
+        // The owner refuses to delete the bucket until its own last step, which waits for no group but the root.
+        Stream.of(Homes.ROOT, move.getOwner()).distinct().forEach(this::drop);
+        if (!loser.equals(Homes.ROOT)) {
+            take(loser, Step.SETTLE);
+            drop(loser);
         }
         record(command(Step.END));
+    }
+
+    private void drop(String group) {
+        while (take(group, Step.DROP).getHome().getPhase() != Home.Phase.SETTLED) {
+            requireLeadership();
+        }
     }
 
     /** Returns why the bucket stays; empty = the target has it all. */
@@ -73,7 +77,7 @@ final class BucketMove {
             copy();
             return Optional.empty();
         } catch (OzoneException e) {
-            if (!mayBeFrozen && e.code().retry() != ErrorCode.Retry.NEVER) {
+            if (!mayBeFrozen && !move.getIsPlacement() && e.code().retry() != ErrorCode.Retry.NEVER) {
                 throw e;
             }
             return Optional.of(String.valueOf(e.getMessage()));

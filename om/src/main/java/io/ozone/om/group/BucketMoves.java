@@ -1,18 +1,18 @@
 package io.ozone.om.group;
 
-import java.util.concurrent.ConcurrentHashMap;
+import io.ozone.common.error.OzoneException;
 import io.ozone.kv.Cursor;
+import io.ozone.kv.Snapshot;
+import io.ozone.om.background.Proposals;
+import io.ozone.om.state.OmTables;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.wire.om.Move;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import io.ozone.wire.om.Move;
-import io.ozone.om.state.OmTables;
-import io.ozone.common.error.OzoneException;
-import io.ozone.server.PeriodicTasks;
-import io.ozone.om.background.Proposals;
-import java.util.Set;
-import io.ozone.kv.Snapshot;
 
 /** Gives each recorded move its own thread, so that a stopped group keeps no bucket of other groups frozen. */
 public final class BucketMoves implements PeriodicTasks.Task {

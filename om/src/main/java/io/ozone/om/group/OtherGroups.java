@@ -1,25 +1,24 @@
 package io.ozone.om.group;
 
-import io.ozone.wire.om.Addressee;
-import java.util.function.BiFunction;
-import io.ozone.common.rpc.Channels;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.om.GroupState;
-import io.ozone.om.home.Homes;
 import io.ozone.common.peers.KnownPeers;
+import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
-import java.util.List;
-import java.util.Map;
+import io.ozone.common.rpc.RetryPolicy;
+import io.ozone.kv.Reader;
+import io.ozone.om.home.Homes;
+import io.ozone.om.state.Refusal;
+import io.ozone.wire.om.Addressee;
+import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.OmGroupsGrpc;
-import io.ozone.kv.Reader;
-import io.ozone.om.state.Refusal;
-import io.ozone.common.rpc.RetryPolicy;
-import java.util.function.Supplier;
-
 import io.ozone.wire.om.OmGroupsGrpc.OmGroupsBlockingStub;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** Calls to the leaders of the family's groups, this one included. Thread-safe. */
 public final class OtherGroups {

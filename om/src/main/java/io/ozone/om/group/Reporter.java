@@ -1,30 +1,30 @@
 package io.ozone.om.group;
 
-import io.ozone.om.command.group.BucketReports;
-import io.ozone.raft.CommandLog;
-import io.ozone.kv.Cursor;
 import io.ozone.common.error.ErrorCode;
-import java.util.HashMap;
-import io.ozone.wire.om.Home;
+import io.ozone.common.error.OzoneException;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Snapshot;
+import io.ozone.om.background.Proposals;
+import io.ozone.om.command.group.BucketReports;
 import io.ozone.om.home.Homes;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import io.ozone.om.home.StoredRows;
+import io.ozone.om.state.OmTables;
+import io.ozone.raft.CommandLog;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.wire.om.Home;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
-import io.ozone.om.state.OmTables;
-import io.ozone.common.error.OzoneException;
-import io.ozone.server.PeriodicTasks;
-import io.ozone.om.background.Proposals;
-import io.ozone.kv.Reader;
 import io.ozone.wire.om.ReportBucketsCommand;
 import io.ozone.wire.om.ReportBucketsRequest;
 import io.ozone.wire.om.ReportedBucket;
 import io.ozone.wire.om.RootNews;
-import io.ozone.kv.Snapshot;
-import io.ozone.om.home.StoredRows;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Tells the root which rows of this group's buckets have changed, and takes the root's news. */
 public final class Reporter implements PeriodicTasks.Task {

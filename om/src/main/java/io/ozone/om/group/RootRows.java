@@ -1,30 +1,30 @@
 package io.ozone.om.group;
 
-import io.ozone.kv.Applied;
-import io.ozone.om.home.BucketTables;
-import io.ozone.common.time.Clock;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import io.ozone.kv.Cursor;
-import java.time.Duration;
 import io.ozone.common.error.ErrorCode;
-import java.util.concurrent.Executor;
-import io.ozone.om.home.Homes;
-import java.util.List;
-import io.ozone.om.state.LookupPending;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.ozone.om.state.OmTables;
-import java.util.Optional;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.time.Clock;
+import io.ozone.kv.Applied;
+import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
+import io.ozone.kv.Snapshot;
+import io.ozone.kv.Table;
+import io.ozone.om.home.BucketTables;
+import io.ozone.om.home.Homes;
+import io.ozone.om.home.StoredRows;
+import io.ozone.om.state.LookupPending;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
 import io.ozone.wire.om.RootRowsReply;
 import io.ozone.wire.om.RootRowsRequest;
-import io.ozone.om.state.Rows;
-import io.ozone.kv.Snapshot;
 import io.ozone.wire.om.StoredRow;
-import io.ozone.om.home.StoredRows;
-import io.ozone.kv.Table;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the root's volumes, links, identities and tokens to the rows of another group. They are fetched when a call

@@ -1,12 +1,12 @@
 package io.ozone.om.home;
 
-import java.util.stream.Collectors;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.ozone.kv.Table;
 import io.ozone.om.state.OmTables;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import io.ozone.kv.Table;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Whose rows each table has: a bucket's, which move with it, or the root's. All others stay in their group. */
 public final class BucketTables {

@@ -1,19 +1,19 @@
 package io.ozone.om.home;
 
-import io.ozone.wire.om.Bucket;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.peers.BucketCalls;
 import io.ozone.kv.Cursor;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.om.Home;
-import org.jspecify.annotations.Nullable;
-import io.ozone.wire.om.OmCommand;
+import io.ozone.kv.Table;
+import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
-import java.util.Optional;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.raft.state.Stamp;
-import io.ozone.kv.Table;
-import io.ozone.kv.Tx;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.Home;
+import io.ozone.wire.om.OmCommand;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lowest layer of a command in a cluster with several groups. A command that touches a row of a bucket which this
@@ -54,9 +54,11 @@ public record HomeTx(Tx tx, Homes homes, Stamp stamp, OmCommand command) impleme
     }
 
     private void requireRows(Table<?, ?> table, @Nullable Object key) {
-        BucketTables.bucketOf(table, key).filter(bucket -> !homes.hasRows(bucket)).ifPresent(bucket -> {
-            throw homes.elsewhere(bucket);
-        });
+        BucketTables.bucketOf(table, key)
+                .filter(bucket -> !homes.hasRows(bucket))
+                .ifPresent(bucket -> {
+                    throw homes.elsewhere(bucket);
+                });
     }
 
     @Override
@@ -87,7 +89,7 @@ public record HomeTx(Tx tx, Homes homes, Stamp stamp, OmCommand command) impleme
         }
     }
 
-    /** The name stays taken until no group has rows of the move any more. */
+    /** The name stays taken until the root has dropped the rows of the move. */
     private void beforeDeletion(String bucketRow) {
         Home home = homes.of(bucketRow);
         if (home.getPhase() != Home.Phase.SETTLED) {

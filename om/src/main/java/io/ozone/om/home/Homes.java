@@ -1,18 +1,18 @@
 package io.ozone.om.home;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.om.GroupState;
-import java.util.HashMap;
-import io.ozone.wire.om.Home;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.ozone.wire.om.OmGroup;
-import io.ozone.om.state.OmTables;
-import java.util.Optional;
 import io.ozone.kv.Reader;
-import io.ozone.om.state.Refusal;
-import io.ozone.wire.om.Route;
 import io.ozone.kv.Tx;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
+import io.ozone.wire.om.GroupState;
+import io.ozone.wire.om.Home;
+import io.ozone.wire.om.OmGroup;
+import io.ozone.wire.om.Route;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Says which buckets this group serves. It remembers what it has read, so it suits one command or one moment. */
 public final class Homes {

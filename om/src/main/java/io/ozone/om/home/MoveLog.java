@@ -1,12 +1,12 @@
 package io.ozone.om.home;
 
-import io.ozone.om.state.Counters;
-import java.util.HexFormat;
-import io.ozone.wire.om.Home;
-import io.ozone.om.state.OmTables;
-import io.ozone.wire.om.StoredRow;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
+import io.ozone.om.state.Counters;
+import io.ozone.om.state.OmTables;
+import io.ozone.wire.om.Home;
+import io.ozone.wire.om.StoredRow;
+import java.util.HexFormat;
 
 /**
  * The names of the rows that have changed in a bucket since it began to leave, in the order of the changes. A target

@@ -1,8 +1,8 @@
 package io.ozone.om.home;
 
 import io.ozone.kv.Cursor;
-import java.util.Optional;
 import io.ozone.kv.Table;
+import java.util.Optional;
 
 /** Skips the rows of the buckets that this group does not serve. */
 record ServedCursor<K, V>(Homes homes, Table<K, V> table, Cursor<K, V> rows) implements Cursor<K, V> {

@@ -2,10 +2,10 @@ package io.ozone.om.home;
 
 import io.ozone.kv.Applied;
 import io.ozone.kv.Cursor;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.ozone.kv.Snapshot;
 import io.ozone.kv.Table;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What background tasks see: only the buckets that this group serves. They would otherwise propose work that {@link
@@ -34,6 +34,12 @@ public record ServedRows(Snapshot stored, Homes homes) implements Snapshot {
     @Override
     public <K, V> Cursor<K, V> scan(Table<K, V> table, @Nullable K prefix, @Nullable K startAfter) {
         return new ServedCursor<>(homes, table, stored.scan(table, prefix, startAfter));
+    }
+
+    @Override
+    public Snapshot withoutCaching() {
+        var _ = stored.withoutCaching();
+        return this;
     }
 
     @Override

@@ -1,17 +1,17 @@
 package io.ozone.om.home;
 
-import io.ozone.kv.Codec;
-import java.util.stream.Collectors;
+import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.common.error.ErrorCode;
-import java.util.Map;
-import io.ozone.om.state.OmTables;
-import java.util.Optional;
+import io.ozone.kv.Codec;
 import io.ozone.kv.Reader;
-import io.ozone.om.state.Refusal;
-import io.ozone.wire.om.StoredRow;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
-import com.google.protobuf.UnsafeByteOperations;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
+import io.ozone.wire.om.StoredRow;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Rows of any table with names as keys, in the form in which groups exchange them. */
 public final class StoredRows {

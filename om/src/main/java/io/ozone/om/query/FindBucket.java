@@ -1,17 +1,17 @@
 package io.ozone.om.query;
 
+import io.ozone.kv.Reader;
+import io.ozone.om.home.Homes;
 import io.ozone.om.state.BucketLinks;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.BucketPlace;
 import io.ozone.wire.om.FindBucketQuery;
 import io.ozone.wire.om.Home;
-import io.ozone.om.home.Homes;
+import io.ozone.wire.om.OmAnswer;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import io.ozone.wire.om.OmAnswer;
-import io.ozone.om.state.OmTables;
-import io.ozone.kv.Reader;
-import io.ozone.om.state.Rows;
 
 /** The group that serves a bucket. A name without a bucket leads to the root, which says so. */
 @NullMarked
@@ -23,9 +23,8 @@ final class FindBucket {
         BucketName source = names.size() == 3 ? BucketLinks.source(reader, names.get(1), names.get(2)) : null;
         String row = source == null ? query.getName() : Rows.bucket(source.getVolume(), source.getBucket());
         Home home = Homes.homeOf(reader, row);
-        BucketPlace.Builder place = BucketPlace.newBuilder()
-                .setRoute(home.getRoute())
-                .setFailure(home.getFailure());
+        BucketPlace.Builder place =
+                BucketPlace.newBuilder().setRoute(home.getRoute()).setFailure(home.getFailure());
         Homes.findGroup(Homes.stateOf(reader), home.getRoute().getGroup())
                 .ifPresent(group -> place.addAllAddresses(group.getAddressesList()));
         reader.get(OmTables.MOVES, row).ifPresent(place::setMove);

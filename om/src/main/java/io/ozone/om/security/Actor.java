@@ -1,7 +1,5 @@
 package io.ozone.om.security;
 
-import io.ozone.om.state.LookupPending;
-
 import com.google.common.base.Suppliers;
 import io.ozone.access.Principal;
 import io.ozone.access.Principal.SignIn;
@@ -9,6 +7,7 @@ import io.ozone.access.Rights;
 import io.ozone.access.Sender;
 import io.ozone.access.Sender.Values;
 import io.ozone.common.time.Clock;
+import io.ozone.om.state.LookupPending;
 import io.ozone.wire.Caller;
 import io.ozone.wire.security.IamGrant;
 import java.util.List;

@@ -186,6 +186,7 @@ final class Rules {
         on(CommandCase.MOVE_STEP, Who.OM_ITSELF);
         on(CommandCase.REPORT_BUCKETS, Who.OM_ITSELF);
         on(CommandCase.ROOT_NEWS, Who.OM_ITSELF);
+        on(CommandCase.NOTE_OLD_CLIENT, Who.OM_ITSELF);
 
         on(QueryCase.INFO_VOLUME, volume(READ));
         on(QueryCase.LIST_VOLUMES, Who.USER_OF_VOLUMES);

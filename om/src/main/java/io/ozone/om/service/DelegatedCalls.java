@@ -1,8 +1,5 @@
 package io.ozone.om.service;
 
-import io.ozone.om.home.Homes;
-import io.ozone.wire.om.OzoneManagerGrpc;
-
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -11,8 +8,10 @@ import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.om.home.Homes;
 import io.ozone.raft.CommandLog;
 import io.ozone.server.security.Identity;
+import io.ozone.wire.om.OzoneManagerGrpc;
 import java.util.Map;
 
 /** Refuses the calls of users whose delegation token has ended, though their access token is still valid. */

@@ -1,44 +1,45 @@
 package io.ozone.om.service;
 
-import io.ozone.wire.om.Addressee;
-import java.util.ArrayList;
-import io.ozone.om.command.group.BucketReports;
-import io.ozone.raft.CommandLog;
-import io.ozone.om.state.Counters;
-import io.ozone.kv.Cursor;
+import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
-import java.util.concurrent.Executor;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Snapshot;
+import io.ozone.kv.Table;
+import io.ozone.om.admission.NotificationTargets;
+import io.ozone.om.background.Proposals;
+import io.ozone.om.command.group.BucketReports;
+import io.ozone.om.command.group.MovedRows;
+import io.ozone.om.group.OtherGroups;
 import io.ozone.om.home.HomeTx;
 import io.ozone.om.home.Homes;
+import io.ozone.om.home.StoredRows;
+import io.ozone.om.state.Counters;
+import io.ozone.om.state.Refusal;
+import io.ozone.raft.CommandLog;
+import io.ozone.wire.om.Addressee;
 import io.ozone.wire.om.LastPage;
-import java.util.List;
-import java.util.Map;
 import io.ozone.wire.om.MovePage;
 import io.ozone.wire.om.MovePageRequest;
 import io.ozone.wire.om.MoveStepCommand;
 import io.ozone.wire.om.MoveStepReply;
 import io.ozone.wire.om.MoveStepRequest;
-import io.ozone.om.command.group.MovedRows;
-import io.ozone.om.admission.NotificationTargets;
-import org.jspecify.annotations.NullMarked;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmGroupsGrpc;
 import io.ozone.wire.om.OmReply;
-import io.ozone.om.group.OtherGroups;
-import io.ozone.om.background.Proposals;
-import io.ozone.kv.Reader;
-import io.ozone.om.state.Refusal;
 import io.ozone.wire.om.ReportBucketsCommand;
 import io.ozone.wire.om.ReportBucketsRequest;
 import io.ozone.wire.om.RootNews;
 import io.ozone.wire.om.RootRowsReply;
 import io.ozone.wire.om.RootRowsRequest;
-import io.ozone.common.rpc.Rpc;
-import io.ozone.kv.Snapshot;
 import io.ozone.wire.om.StoredRow;
-import io.ozone.om.home.StoredRows;
-import io.grpc.stub.StreamObserver;
-import io.ozone.kv.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
 
 /** The gRPC service for the OMs of the other groups. */
 @NullMarked
@@ -51,9 +52,15 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
      *
      * @param beginEpoch returns when SCM refuses every earlier copy of this group
      * @param renewFileLeases gives the writers of all open files a whole period
+     * @param onReport is told the name of the group that has reported
      * @param pageBytes a page must fit into a log entry of the target, whose settings are taken to be the same
      */
-    public record Means(Runnable beginEpoch, Runnable renewFileLeases, NotificationTargets targets, int pageBytes) {}
+    public record Means(
+            Runnable beginEpoch,
+            Runnable renewFileLeases,
+            Consumer<String> onReport,
+            NotificationTargets targets,
+            int pageBytes) {}
 
     private interface Work<T> {
         T run() throws InterruptedException;
@@ -89,7 +96,8 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
             if (step.getStep() == MoveStepCommand.Step.SETTLE) {
                 means.renewFileLeases.run();
             }
-            MoveStepReply reply = submit(OmCommand.newBuilder().setMoveStep(step)).getMoveStep();
+            MoveStepReply reply =
+                    submit(OmCommand.newBuilder().setMoveStep(step)).getMoveStep();
             if (request.getBeginsEpoch()) {
                 means.beginEpoch.run();
             }
@@ -112,7 +120,7 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
     @Override
     public void readMovePage(MovePageRequest request, StreamObserver<MovePage> observer) {
         answer(observer, request.getTo(), () -> {
-            try (Snapshot rows = node.store().snapshot()) {
+            try (Snapshot rows = node.store().snapshot().withoutCaching()) {
                 return MovedRows.read(rows, request.getMove(), request.getAfter(), means.pageBytes);
             }
         });
@@ -133,6 +141,7 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
             RootNews news = hasNews
                     ? submit(OmCommand.newBuilder().setReportBuckets(report)).getRootNews()
                     : RootNews.getDefaultInstance();
+            means.onReport.accept(report.getGroup().getName());
             return news.toBuilder()
                     .addAllRootAddresses(groups.ownAddresses())
                     .addAllOwnerQuotas(BucketReports.ownerQuotas(node.store().reader()))

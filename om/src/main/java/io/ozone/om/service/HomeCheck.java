@@ -1,32 +1,31 @@
 package io.ozone.om.service;
 
-import io.ozone.common.peers.BucketCalls;
-import io.ozone.om.state.BucketLinks;
+import com.google.protobuf.Message;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.BucketCalls;
+import io.ozone.kv.Reader;
+import io.ozone.om.home.Homes;
+import io.ozone.om.state.BucketLinks;
+import io.ozone.om.state.LookupPending;
+import io.ozone.om.state.Namespace;
+import io.ozone.om.state.Refusal;
+import io.ozone.om.state.Rows;
 import io.ozone.wire.om.GrowingWriter;
 import io.ozone.wire.om.Home;
-import io.ozone.om.home.Homes;
-import io.ozone.om.state.LookupPending;
-import com.google.protobuf.Message;
-import io.ozone.om.state.Namespace;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmCommand.CommandCase;
 import io.ozone.wire.om.OmQuery;
-import java.util.Optional;
-import io.ozone.common.error.OzoneException;
-import io.ozone.kv.Reader;
-import io.ozone.om.state.Refusal;
+import io.ozone.wire.om.OmQuery.QueryCase;
 import io.ozone.wire.om.RenewLeasesQuery;
 import io.ozone.wire.om.Route;
-import io.ozone.om.state.Rows;
+import io.ozone.wire.om.Volume;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import io.ozone.wire.om.Volume;
-
-import io.ozone.wire.om.OmCommand.CommandCase;
-import io.ozone.wire.om.OmQuery.QueryCase;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Whether a client's call is for this group. Each method may throw {@link LookupPending}. */
 @NullMarked

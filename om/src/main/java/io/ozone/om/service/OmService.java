@@ -1,19 +1,10 @@
 package io.ozone.om.service;
 
-import io.ozone.common.time.Clock;
-import io.ozone.om.state.OmTables;
-
-import io.ozone.common.peers.BucketCalls;
-import io.ozone.om.home.Homes;
-import io.ozone.om.state.LookupPending;
 import com.google.protobuf.Message;
-import java.util.Optional;
-import io.ozone.om.group.Reporter;
-import io.ozone.om.group.RootRows;
-
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.BucketCalls;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.version.Since;
 import io.ozone.kv.Reader;
@@ -22,6 +13,7 @@ import io.ozone.om.admission.Admission;
 import io.ozone.om.admission.Prepared;
 import io.ozone.om.admission.TimeAdmission;
 import io.ozone.om.block.BlockTokens;
+import io.ozone.om.home.Homes;
 import io.ozone.om.openfile.FileRecovery;
 import io.ozone.om.owner.OwnerView;
 import io.ozone.om.query.OmQueries;
@@ -31,6 +23,8 @@ import io.ozone.om.security.CallCheck;
 import io.ozone.om.security.Origin;
 import io.ozone.om.security.RecentRules;
 import io.ozone.om.state.BucketLinks;
+import io.ozone.om.state.LookupPending;
+import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.RememberedRows;
 import io.ozone.om.write.StaleWrites;
@@ -49,6 +43,7 @@ import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.OzoneManagerGrpc.OzoneManagerImplBase;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -64,14 +59,6 @@ import java.util.function.Supplier;
 public final class OmService extends OzoneManagerImplBase {
     /** A call needs a few of the root's rows, and looks each up again when the root has changed them. */
     private static final int MOST_LOOKUPS = 200;
-
-    /**
-     * What the service needs in a cluster with several groups.
-     *
-     * @param onMove runs after a command that has begun a move, or given one up
-     * @param clock that of the log's entries
-     */
-    public record Family(RootRows rootRows, Reporter reporter, Runnable onMove, Clock clock) {}
 
     private final CommandLog<OmCommand, OmReply> node;
 
@@ -141,12 +128,12 @@ public final class OmService extends OzoneManagerImplBase {
 
     private Reader rows() {
         Reader own = node.store().reader();
-        return family.map(others -> others.rootRows.addTo(own)).orElse(own);
+        return family.map(others -> others.rootRows().addTo(own)).orElse(own);
     }
 
     private Snapshot snapshot() {
         Snapshot own = node.store().snapshot();
-        return family.map(others -> others.rootRows.addTo(own)).orElse(own);
+        return family.map(others -> others.rootRows().addTo(own)).orElse(own);
     }
 
     /** The number of reads and writes of keys so far. */
@@ -191,10 +178,10 @@ public final class OmService extends OzoneManagerImplBase {
                                     || command.getChangeMirror().getForce())) {
                         snapshotWork.run();
                     }
-                    if (failure == null && command.hasMoveBucket()) {
-                        family.ifPresent(others -> others.onMove.run());
-                    }
                     end(observer, reply, command.hasRoute() ? failure : withoutRoute(command, failure));
+                    if (failure == null) {
+                        family.ifPresent(others -> others.after(node.store().reader(), command));
+                    }
                 });
     }
 
@@ -205,7 +192,7 @@ public final class OmService extends OzoneManagerImplBase {
             return CompletableFuture.completedFuture(null);
         }
         String bucket = BucketCalls.bucketOf(command).orElseThrow();
-        return CompletableFuture.runAsync(() -> family.orElseThrow().reporter.reportNow(bucket), listThreads);
+        return CompletableFuture.runAsync(() -> family.orElseThrow().reporter().reportNow(bucket), listThreads);
     }
 
     private Throwable withoutRoute(Message call, Throwable failure) {
@@ -304,7 +291,7 @@ public final class OmService extends OzoneManagerImplBase {
         Reader rows = rows();
         if (!Homes.stateOf(rows).getName().equals(Homes.ROOT)
                 && rows.get(OmTables.DELEGATION_TOKENS, id)
-                        .filter(row -> family.orElseThrow().clock.millis() < row.getExpiresMillis())
+                        .filter(row -> family.orElseThrow().clock().millis() < row.getExpiresMillis())
                         .isEmpty()) {
             throw DelegationTokens.ended(id);
         }
@@ -330,8 +317,12 @@ public final class OmService extends OzoneManagerImplBase {
         if (failure == null || Rpc.unwrap(failure) instanceof Refusal) {
             HomeCheck.require(rows(), query);
         }
+        if (failure == null && !query.hasRoute()) {
+            family.ifPresent(others -> others.seeOldClient(node.store().reader(), query));
+        }
         return failure == null
-                ? CompletableFuture.completedFuture(HomeCheck.withGroups(node.store().reader(), query, answer))
+                ? CompletableFuture.completedFuture(
+                        HomeCheck.withGroups(node.store().reader(), query, answer))
                 : CompletableFuture.failedFuture(failure);
     }
 
@@ -380,8 +371,9 @@ public final class OmService extends OzoneManagerImplBase {
                         .thenCompose(leads ->
                                 check.hasEnded() ? CompletableFuture.failedFuture(refusal) : refuse(command, refusal));
             }
-            return admission
-                    .prepare(permitted)
+            return family.map(others -> others.admit(rows, permitted, listThreads))
+                    .orElseGet(() -> CompletableFuture.completedFuture(permitted))
+                    .thenCompose(admission::prepare)
                     .thenComposeAsync(
                             prepared -> replicate(prepared, command, check),
                             check.isLong() ? listThreads : Runnable::run);
@@ -402,8 +394,7 @@ public final class OmService extends OzoneManagerImplBase {
     }
 
     private CompletableFuture<OmReply> replicate(Prepared prepared, OmCommand checked, CallCheck check) {
-        Runnable checkRights =
-                () -> check.permit(new RememberedRows(rows()), checked, true);
+        Runnable checkRights = () -> check.permit(new RememberedRows(rows()), checked, true);
         Basis basis =
                 check.restsOnObject() ? Basis.OBJECTS : check.restsOnPolicies() ? Basis.NAMES : Basis.NOTHING_ELSE;
         OmCommand command = secrets.seal(prepared.command(), node.store().reader());

@@ -1,16 +1,15 @@
 package io.ozone.om.service;
 
-import io.ozone.wire.om.GroupState;
-import io.ozone.om.home.Homes;
-import io.ozone.om.state.OmTables;
-import io.ozone.kv.Reader;
-
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.kv.Reader;
+import io.ozone.om.home.Homes;
+import io.ozone.om.state.OmTables;
 import io.ozone.raft.RaftNode;
 import io.ozone.wire.om.FinishRewritesReply;
 import io.ozone.wire.om.FinishRewritesRequest;
+import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.OmRewritesGrpc;

@@ -1,10 +1,9 @@
 package io.ozone.om.snapshot;
 
-import io.ozone.om.home.MoveLog;
-
 import io.ozone.common.block.Segments;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
+import io.ozone.om.home.MoveLog;
 import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;

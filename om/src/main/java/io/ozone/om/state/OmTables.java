@@ -1,10 +1,5 @@
 package io.ozone.om.state;
 
-import io.ozone.wire.om.GroupState;
-import io.ozone.wire.om.Home;
-import io.ozone.wire.om.Move;
-import io.ozone.wire.om.StoredRow;
-
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
@@ -18,10 +13,13 @@ import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.FileClaim;
 import io.ozone.wire.om.Follower;
+import io.ozone.wire.om.GroupState;
+import io.ozone.wire.om.Home;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.LinkRecord;
 import io.ozone.wire.om.Mirror;
+import io.ozone.wire.om.Move;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.OwnerQuota;
@@ -36,6 +34,7 @@ import io.ozone.wire.om.SharedBlock;
 import io.ozone.wire.om.SnapshotRestore;
 import io.ozone.wire.om.SnapshotRow;
 import io.ozone.wire.om.SnapshotSchedule;
+import io.ozone.wire.om.StoredRow;
 import io.ozone.wire.om.TaskProgress;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.UserVolumes;

@@ -1,19 +1,18 @@
 package io.ozone.om.tree;
 
 import io.ozone.common.version.ClusterVersion;
-import java.util.HexFormat;
-import io.ozone.om.state.Rows;
-
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -70,7 +69,8 @@ public final class DirectoryLinks {
         // Readers without a snapshot can see the links of different moments.
         Set<Long> seen = new HashSet<>();
         for (long id = directory; id != Directories.root(bucket); ) {
-            String row = find(stored, Rows.bucket(bucket.getVolume(), bucket.getName()), id).orElse(null);
+            String row = find(stored, Rows.bucket(bucket.getVolume(), bucket.getName()), id)
+                    .orElse(null);
             if (row == null || !seen.add(id)) {
                 return Optional.empty();
             }

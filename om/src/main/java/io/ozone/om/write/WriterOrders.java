@@ -1,7 +1,6 @@
 package io.ozone.om.write;
 
 import io.ozone.om.home.Homes;
-
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.WriterOrder;

@@ -41,6 +41,7 @@ final class RightsModel {
             OmTables.USERS,
             OmTables.FILE_CLAIMS,
             OmTables.DIRECTORY_LINKS,
+            OmTables.DIRECTORY_PATHS,
             OmTables.SAVED_ROWS,
             OmTables.CHANGED_ROWS,
             OmTables.SHARED_BLOCKS);

@@ -34,6 +34,7 @@ import io.ozone.wire.datanode.DatanodeStatesGrpc;
 import io.ozone.wire.datanode.LaneGrpc;
 import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmEntriesGrpc;
+import io.ozone.wire.om.OmGroupsGrpc;
 import io.ozone.wire.om.OmRewritesGrpc;
 import io.ozone.wire.om.OzoneManagerGrpc;
 import io.ozone.wire.raft.LogFeedGrpc;
@@ -100,6 +101,7 @@ class AccessTest {
             new OzoneManagerGrpc.OzoneManagerImplBase() {},
             new OmBackupsGrpc.OmBackupsImplBase() {},
             new OmEntriesGrpc.OmEntriesImplBase() {},
+            new OmGroupsGrpc.OmGroupsImplBase() {},
             new OmRewritesGrpc.OmRewritesImplBase() {},
             new RaftAdminGrpc.RaftAdminImplBase() {},
             new ScmAdminGrpc.ScmAdminImplBase() {},

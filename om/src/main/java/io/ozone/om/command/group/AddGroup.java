@@ -1,24 +1,23 @@
 package io.ozone.om.command.group;
 
-import java.util.List;
-import io.ozone.om.state.OmTables;
-import io.ozone.kv.Table;
-
-import io.ozone.wire.om.AddGroupCommand;
-import io.ozone.om.home.BucketTables;
-import io.ozone.kv.Cursor;
-import io.ozone.om.state.DeletionHolds;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.om.GroupState;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Table;
+import io.ozone.kv.Tx;
+import io.ozone.om.home.BucketTables;
 import io.ozone.om.home.Homes;
+import io.ozone.om.state.DeletionHolds;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
+import io.ozone.raft.state.Stamp;
+import io.ozone.wire.om.AddGroupCommand;
+import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.JoinRootCommand;
 import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.OmReply;
-import io.ozone.kv.Reader;
-import io.ozone.om.state.Refusal;
-import io.ozone.raft.state.Stamp;
+import java.util.List;
 import java.util.stream.Stream;
-import io.ozone.kv.Tx;
 
 /** Makes an unused OM service a group of a root. The root learns of it last, and both commands can be repeated. */
 public final class AddGroup {
@@ -39,14 +38,16 @@ public final class AddGroup {
 
     public static OmReply join(Tx tx, Stamp stamp, JoinRootCommand command) {
         GroupState known = Homes.stateOf(tx);
-        boolean isSame = known.getFamily() == command.getFamily() && known.getName().equals(command.getName());
+        boolean isSame =
+                known.getFamily() == command.getFamily() && known.getName().equals(command.getName());
         if (!isSame && command.getIsKnown()) {
             throw new Refusal(
                     ErrorCode.INVALID_STATE,
                     "The cluster has a group " + command.getName() + ", and these OMs are not its own");
         }
         // An attempt that has not reached the root leaves the name.
-        if (!isSame && (isUsed(tx) || (known.getFamily() != 0 && !known.getName().equals(command.getName())))) {
+        if (!isSame
+                && (isUsed(tx) || (known.getFamily() != 0 && !known.getName().equals(command.getName())))) {
             throw new Refusal(
                     ErrorCode.INVALID_STATE,
                     "These OMs are in use, so they can't become group " + command.getName()

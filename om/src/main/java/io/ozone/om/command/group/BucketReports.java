@@ -1,33 +1,33 @@
 package io.ozone.om.command.group;
 
-import java.util.ArrayList;
-import io.ozone.wire.om.Bucket;
-import io.ozone.om.command.bucket.BucketCounts;
-import io.ozone.kv.Cursor;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.om.GroupState;
-import io.ozone.wire.om.Home;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Tx;
+import io.ozone.om.command.bucket.BucketCounts;
 import io.ozone.om.home.HomeTx;
 import io.ozone.om.home.Homes;
-import java.util.List;
+import io.ozone.om.home.StoredRows;
 import io.ozone.om.state.Namespace;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.OwnerUsage;
+import io.ozone.om.state.Refusal;
+import io.ozone.raft.state.Stamp;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.GroupState;
+import io.ozone.wire.om.Home;
 import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.OmReply;
-import io.ozone.om.state.OmTables;
-import java.util.Optional;
 import io.ozone.wire.om.OwnerQuota;
-import io.ozone.om.state.OwnerUsage;
-import io.ozone.kv.Reader;
-import io.ozone.om.state.Refusal;
 import io.ozone.wire.om.ReportBucketsCommand;
 import io.ozone.wire.om.ReportedBucket;
 import io.ozone.wire.om.RootNews;
 import io.ozone.wire.om.Route;
-import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.StoredRow;
-import io.ozone.om.home.StoredRows;
-import io.ozone.kv.Tx;
 import io.ozone.wire.om.Volume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The root keeps a copy of the row of each bucket in another group. So its lists of buckets, its links, and the quotas
@@ -68,14 +68,14 @@ public final class BucketReports {
                     || (home.getMove() == bucket.getNumber() && home.getPhase() == Home.Phase.SETTLED);
         }
         if (!bucket.getRow().hasValue()) {
-            // The move would point the name at the group again.
-            if (tx.contains(OmTables.MOVES, row)) {
+            // The root may still have the bucket's rows, and a later move would point the name at the group again.
+            if (home.getPhase() != Home.Phase.SETTLED
+                    || tx.get(OmTables.MOVES, row)
+                            .filter(move -> move.getNumber() > bucket.getNumber())
+                            .isPresent()) {
                 return false;
             }
-            tx.put(
-                    OmTables.HOMES,
-                    row,
-                    home.toBuilder().clearRoute().build());
+            tx.put(OmTables.HOMES, row, home.toBuilder().clearRoute().build());
         }
         replaceRow(tx, stamp, bucket.getRow());
         return true;

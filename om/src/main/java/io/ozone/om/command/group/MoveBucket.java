@@ -1,21 +1,26 @@
 package io.ozone.om.command.group;
 
-import io.ozone.wire.om.Bucket;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Tx;
 import io.ozone.om.home.Homes;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
+import io.ozone.raft.state.Stamp;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.Home;
 import io.ozone.wire.om.Move;
 import io.ozone.wire.om.MoveBucketCommand;
 import io.ozone.wire.om.MoveStepCommand;
+import io.ozone.wire.om.NoteOldClientCommand;
 import io.ozone.wire.om.OmReply;
-import io.ozone.om.state.OmTables;
+import java.time.Duration;
 import java.util.Optional;
-import io.ozone.kv.Reader;
-import io.ozone.om.state.Refusal;
-import io.ozone.raft.state.Stamp;
-import io.ozone.kv.Tx;
 
 /** The root's record of a move. Its leader takes the steps. */
 public final class MoveBucket {
+    private static final long OLD_CLIENT_MILLIS = Duration.ofDays(7).toMillis();
+
     private MoveBucket() {}
 
     public static OmReply apply(Tx tx, Stamp stamp, MoveBucketCommand command) {
@@ -26,26 +31,47 @@ public final class MoveBucket {
             return OmReply.getDefaultInstance();
         }
         String target = command.getGroup();
-        if (!target.equals(Homes.ROOT) && Homes.findGroup(Homes.stateOf(tx), target).isEmpty()) {
+        if (!target.equals(Homes.ROOT)
+                && Homes.findGroup(Homes.stateOf(tx), target).isEmpty()) {
             throw new Refusal(ErrorCode.INVALID_ARGUMENT, "There is no OM group " + target);
         }
         requireMovable(tx, row);
-        String source = Homes.homeOf(tx, row).getRoute().getGroup();
+        Home home = Homes.homeOf(tx, row);
+        String source = home.getRoute().getGroup();
         if (running.isPresent() && !running.get().getTarget().equals(target)) {
-            throw refusal(
-                    "Bucket " + row + " is still moving to " + Homes.describe(running.get().getTarget()));
+            throw refusal("Bucket " + row + " is still moving to "
+                    + Homes.describe(running.get().getTarget()));
         }
         if (running.isEmpty() && !source.equals(target)) {
-            tx.put(
-                    OmTables.MOVES,
-                    row,
-                    Move.newBuilder()
-                            .setBucket(row)
-                            .setNumber(stamp.index())
-                            .setSource(source)
-                            .setTarget(target)
-                            .build());
+            long usedMillis = Math.max(command.getOldClientMillis(), home.getOldClientMillis());
+            boolean cutsOff =
+                    source.equals(Homes.ROOT) && usedMillis > 0 && stamp.timeMillis() - usedMillis < OLD_CLIENT_MILLIS;
+            if (cutsOff && !command.getForce()) {
+                throw refusal("A client of a release before 0.4 has used bucket " + row + " within a week, and can't"
+                        + " follow it. Upgrade the client, and then force the move");
+            }
+            begin(tx, stamp, Move.newBuilder().setBucket(row).setSource(source).setTarget(target));
         }
+        return OmReply.getDefaultInstance();
+    }
+
+    /** For a bucket that this command has created. It stays if a move of an earlier one of its name has not ended. */
+    public static void place(Tx tx, Stamp stamp, String row, String group) {
+        if (!tx.contains(OmTables.MOVES, row)) {
+            begin(tx, stamp, Move.newBuilder().setBucket(row).setTarget(group).setIsPlacement(true));
+        }
+    }
+
+    private static void begin(Tx tx, Stamp stamp, Move.Builder move) {
+        tx.put(OmTables.MOVES, move.getBucket(), move.setNumber(stamp.index()).build());
+    }
+
+    public static OmReply noteOldClient(Tx tx, Stamp stamp, NoteOldClientCommand command) {
+        Home home = Homes.homeOf(tx, command.getName());
+        tx.put(
+                OmTables.HOMES,
+                command.getName(),
+                home.toBuilder().setOldClientMillis(command.getMillis()).build());
         return OmReply.getDefaultInstance();
     }
 

@@ -1,32 +1,31 @@
 package io.ozone.om.command.group;
 
-import io.ozone.om.home.BucketTables;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Table;
+import io.ozone.kv.Tx;
+import io.ozone.om.home.BucketTables;
+import io.ozone.om.home.Homes;
+import io.ozone.om.home.MoveLog;
+import io.ozone.om.home.StoredRows;
+import io.ozone.om.rewrite.Passes;
+import io.ozone.om.state.Notifications;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.Home;
-import io.ozone.om.home.Homes;
+import io.ozone.wire.om.Home.Phase;
 import io.ozone.wire.om.LastPage;
-import java.util.List;
 import io.ozone.wire.om.Move;
-import io.ozone.om.home.MoveLog;
 import io.ozone.wire.om.MovePage;
 import io.ozone.wire.om.MoveStepCommand;
 import io.ozone.wire.om.MoveStepReply;
-import io.ozone.om.state.Notifications;
 import io.ozone.wire.om.OmReply;
-import io.ozone.om.state.OmTables;
-import io.ozone.om.rewrite.Passes;
-import io.ozone.kv.Reader;
-import io.ozone.om.state.Refusal;
 import io.ozone.wire.om.Route;
 import io.ozone.wire.om.RowPosition;
-import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.StoredRow;
-import io.ozone.om.home.StoredRows;
-import io.ozone.kv.Table;
-import io.ozone.kv.Tx;
-
-import io.ozone.wire.om.Home.Phase;
+import java.util.List;
 
 /**
  * One group's part in a move. The root sends the steps, and begins no move of a bucket before the previous one has
@@ -51,20 +50,19 @@ public final class MoveSteps {
 
     public static OmReply apply(Tx tx, Stamp stamp, MoveStepCommand command) {
         MoveSteps steps = new MoveSteps(tx, stamp, command.getMove());
-        Home next =
-                switch (command.getStep()) {
-                    case LEAVE -> steps.leave();
-                    case ARRIVE -> steps.arrive();
-                    case RECEIVE -> steps.receive(command.getPage(), command.getAfterPages());
-                    case FREEZE -> steps.freeze();
-                    case SETTLE -> steps.settle();
-                    case DROP -> steps.drop();
-                    case DECIDE, END -> {
-                        MoveBucket.takeStep(tx, command);
-                        yield steps.home;
-                    }
-                    case NONE, UNRECOGNIZED -> steps.home;
-                };
+        Home next = switch (command.getStep()) {
+            case LEAVE -> steps.leave();
+            case ARRIVE -> steps.arrive();
+            case RECEIVE -> steps.receive(command.getPage(), command.getAfterPages());
+            case FREEZE -> steps.freeze();
+            case SETTLE -> steps.settle();
+            case DROP -> steps.drop();
+            case DECIDE, END -> {
+                MoveBucket.takeStep(tx, command);
+                yield steps.home;
+            }
+            case NONE, UNRECOGNIZED -> steps.home;
+        };
         if (!next.equals(steps.home)) {
             tx.put(OmTables.HOMES, steps.row, next);
         }
@@ -100,6 +98,7 @@ public final class MoveSteps {
     private Home.Builder begin(Phase phase) {
         return Home.newBuilder()
                 .setRoute(home.getRoute())
+                .setOldClientMillis(home.getOldClientMillis())
                 .setMove(move.getNumber())
                 .setPhase(phase);
     }

@@ -1,30 +1,30 @@
 package io.ozone.om.command.group;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.ozone.wire.Block;
-import io.ozone.wire.om.BucketConfigurationKind;
-import io.ozone.om.home.BucketTables;
 import io.ozone.kv.Cursor;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Table;
+import io.ozone.kv.Tx;
+import io.ozone.om.home.BucketTables;
+import io.ozone.om.home.StoredRows;
+import io.ozone.om.snapshot.SharedBlocks;
+import io.ozone.om.state.OmTables;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.DirectoryLinks;
+import io.ozone.wire.Block;
+import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.Home;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.LastPage;
-import java.util.List;
 import io.ozone.wire.om.Move;
 import io.ozone.wire.om.MovePage;
-import io.ozone.om.state.OmTables;
-import java.util.Optional;
 import io.ozone.wire.om.Part;
-import io.ozone.kv.Reader;
 import io.ozone.wire.om.RowPosition;
-import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.wire.om.StoredRow;
-import io.ozone.om.home.StoredRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import io.ozone.kv.Table;
-import io.ozone.kv.Tx;
 
 /** The rows of a moving bucket, page by page: the source reads them, and the group that loses the bucket drops them. */
 public final class MovedRows {
@@ -100,12 +100,11 @@ public final class MovedRows {
     }
 
     private List<String> sharedRowsOf(Object value) {
-        List<Block> blocks =
-                switch (value) {
-                    case Key key -> key.getBlocksList();
-                    case Part part -> part.getBlocksList();
-                    default -> List.of();
-                };
+        List<Block> blocks = switch (value) {
+            case Key key -> key.getBlocksList();
+            case Part part -> part.getBlocksList();
+            default -> List.of();
+        };
         work += blocks.size();
         return blocks.stream().map(block -> SharedBlocks.row(block.getId())).toList();
     }
@@ -136,10 +135,10 @@ public final class MovedRows {
         List<Runnable> deletions = new ArrayList<>();
         boolean isLast = walk(keepsBucket ? List.of(OmTables.MOVE_LOG) : ORDER, (table, row, value) -> {
             deletions.add(() -> tx.delete(table, row));
-            List<String> shared = value instanceof StoredRow logged
-                            && logged.getTable().equals(OmTables.SHARED_BLOCKS.name())
-                    ? List.of(logged.getKey())
-                    : sharedRowsOf(value);
+            List<String> shared =
+                    value instanceof StoredRow logged && logged.getTable().equals(OmTables.SHARED_BLOCKS.name())
+                            ? List.of(logged.getKey())
+                            : sharedRowsOf(value);
             shared.stream()
                     .filter(name -> !keepsBucket && stored.contains(OmTables.SHARED_BLOCKS, name))
                     .forEach(name -> deletions.add(() -> tx.delete(OmTables.SHARED_BLOCKS, name)));

@@ -121,8 +121,7 @@ final class Mistakes {
     /** A majority starts with {@code --init} on the wrong, empty directories, while the others are down. */
     void initializeEmpty(Role role, Duration span) {
         List<Daemon> all = cluster.all(role);
-        List<Daemon> members =
-                role == Role.OM ? cluster.omsOf(all.get(random.nextInt(all.size())).group) : all;
+        List<Daemon> members = role == Role.OM ? cluster.omsOf(all.get(random.nextInt(all.size())).group) : all;
         if (!usesWrongDirectories) {
             whileFree(members, () -> runOnWrongDirectories(members, span, member -> {}));
         }

@@ -1,13 +1,13 @@
 package io.ozone.simulation.cluster;
 
 import io.ozone.client.BucketInfo;
+import io.ozone.client.OmGroups;
+import io.ozone.client.OzoneClient;
+import io.ozone.simulation.runtime.SimulatedProcess;
 import io.ozone.wire.om.BucketPlace;
 import java.util.List;
-import io.ozone.client.OmGroups;
 import java.util.Optional;
-import io.ozone.client.OzoneClient;
 import java.util.Random;
-import io.ozone.simulation.runtime.SimulatedProcess;
 import java.util.stream.Stream;
 
 /** An operator who moves the buckets between the OM groups, and a fault of a group at a random step of each move. */
@@ -67,7 +67,7 @@ final class Moves {
         String target = targets.get(random.nextInt(targets.size()));
         journal.note("%s moves from '%s' to '%s'", bucket, place.getRoute().getGroup(), target);
         stepsUntilFault = random.nextInt(3) == 0 ? -1 : random.nextInt(16);
-        groups.move(Cluster.VOLUME, bucket, target);
+        groups.move(Cluster.VOLUME, bucket, target, false);
     }
 
     private List<String> buckets() {

@@ -1,7 +1,5 @@
 package io.ozone.integration.access;
 
-import io.ozone.integration.group.OtherGroup;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.client.OzoneClient;
@@ -9,6 +7,7 @@ import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.integration.access.AccessModel.Act;
 import io.ozone.integration.access.AccessModel.Caller;
 import io.ozone.integration.access.AccessTrial.Way;
+import io.ozone.integration.group.OtherGroup;
 import io.ozone.wire.om.AccessChange;
 import io.ozone.wire.om.UnificationPlan;
 import java.nio.file.Path;

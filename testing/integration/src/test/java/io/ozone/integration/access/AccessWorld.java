@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import io.ozone.access.policy.Arns;
 import io.ozone.client.BucketFiles;
 import io.ozone.client.BucketOptions;
+import io.ozone.client.OmGroups;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.client.VolumeOptions;
@@ -16,6 +17,7 @@ import io.ozone.common.acl.AclText;
 import io.ozone.integration.access.AccessModel.Act;
 import io.ozone.integration.access.AccessModel.Entry;
 import io.ozone.integration.access.AccessModel.Statement;
+import io.ozone.integration.group.OtherGroup;
 import io.ozone.s3.iam.Groups;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Roles;
@@ -88,6 +90,10 @@ public final class AccessWorld implements AutoCloseable {
                 BucketOptions.DEFAULT
                         .withOwner(real(OWNER))
                         .withLayout(isTree ? BucketLayout.FILE_SYSTEM_OPTIMIZED : BucketLayout.OBJECT_STORE));
+        // Another group would see the rules that follow a moment late.
+        if (!administrator.omGroups().list().isEmpty()) {
+            OtherGroup.move(administrator, volume, bucket, OmGroups.ROOT);
+        }
         if (!volume.equals("s3v")) {
             administrator.linkBucket(volume, bucket, "s3v", name);
         }

@@ -1,57 +1,55 @@
 package io.ozone.integration.group;
 
-import io.ozone.wire.om.OmGroup;
-import io.ozone.om.OmServer;
-
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.BeforeAll;
-import io.ozone.client.BucketChange;
-import io.ozone.client.BucketInfo;
-import io.ozone.wire.om.BucketLayout;
-import io.ozone.client.BucketOptions;
-import com.google.protobuf.ByteString;
-import io.ozone.common.rpc.Channels;
-import java.util.concurrent.CompletableFuture;
-import io.ozone.cluster.EmbeddedCluster;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.om.HoldDeletionsCommand;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.stream.IntStream;
-import io.ozone.client.KeyOutputStream;
-import java.util.List;
-import io.ozone.wire.om.OmBackupsGrpc;
-import io.ozone.client.OmGroups;
-import io.ozone.wire.om.OmQuery;
-import io.ozone.client.OpenFilePage;
-import io.ozone.client.OzoneBucket;
-import io.ozone.client.OzoneClient;
-import io.ozone.common.error.OzoneException;
-import io.ozone.wire.om.OzoneManagerGrpc;
-import java.nio.file.Path;
-import io.ozone.client.PutOptions;
-import io.ozone.om.state.Quotas;
-import io.ozone.common.rpc.Rpc;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import io.ozone.client.VersionPage;
-import io.ozone.wire.om.Versioning;
-import io.ozone.client.VolumeOptions;
-
 import static io.ozone.integration.group.OtherGroup.LONGEST_WAIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
+import io.ozone.client.BucketChange;
+import io.ozone.client.BucketInfo;
+import io.ozone.client.BucketOptions;
+import io.ozone.client.KeyOutputStream;
+import io.ozone.client.OmGroups;
+import io.ozone.client.OpenFilePage;
+import io.ozone.client.OzoneBucket;
+import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
+import io.ozone.client.VersionPage;
+import io.ozone.client.VolumeOptions;
+import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.om.OmServer;
+import io.ozone.om.state.Quotas;
+import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.HoldDeletionsCommand;
+import io.ozone.wire.om.OmBackupsGrpc;
+import io.ozone.wire.om.OmGroup;
+import io.ozone.wire.om.OmQuery;
+import io.ozone.wire.om.OzoneManagerGrpc;
+import io.ozone.wire.om.Versioning;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What users and administrators see of a root with two further groups. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -76,6 +74,8 @@ final class OmGroupsIT {
         cluster.awaitWritable(LONGEST_WAIT);
         client = cluster.client();
         client.createVolume(V, VolumeOptions.DEFAULT);
+        client.createBucket(V, "full", FLAT);
+        IntStream.range(0, 100).forEach(key -> put(client.bucket(V, "full"), "key" + key, ""));
         second = new OtherGroup(cluster, "second");
         third = new OtherGroup(cluster, "third");
     }
@@ -90,6 +90,7 @@ final class OmGroupsIT {
 
     private OzoneBucket create(String name, BucketOptions options) {
         client.createBucket(V, name, options);
+        move(name, OmGroups.ROOT);
         return client.bucket(V, name);
     }
 
@@ -108,9 +109,10 @@ final class OmGroupsIT {
     }
 
     private static void assertFails(ErrorCode code, ThrowingCallable call) {
-        assertThatThrownBy(call).isInstanceOfSatisfying(OzoneException.class, e -> assertThat(e.code())
-                .as(e.getMessage())
-                .isEqualTo(code));
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        OzoneException.class,
+                        e -> assertThat(e.code()).as(e.getMessage()).isEqualTo(code));
     }
 
     @Test
@@ -149,6 +151,17 @@ final class OmGroupsIT {
                 .isEqualTo(IntStream.range(0, written.get())
                         .mapToObj(Integer::toString)
                         .toList());
+    }
+
+    /** A group gets buckets from its first report on. */
+    @Test
+    void aNewBucketLeavesARootWithMoreKeys() {
+        AtomicInteger names = new AtomicInteger();
+        await().atMost(LONGEST_WAIT).until(() -> {
+            String name = "placed" + names.incrementAndGet();
+            client.createBucket(V, name, FLAT);
+            return !OtherGroup.awaitEnd(client, V, name).getRoute().getGroup().equals(OmGroups.ROOT);
+        });
     }
 
     @Test
@@ -220,7 +233,7 @@ final class OmGroupsIT {
 
         assertThat(get(link, "key")).isEqualTo("content");
         assertThat(get(client.bucket(V, "linked"), "other")).isEqualTo("by the link");
-        assertFails(ErrorCode.INVALID_ARGUMENT, () -> client.omGroups().move(V, "link", "second"));
+        assertFails(ErrorCode.INVALID_ARGUMENT, () -> client.omGroups().move(V, "link", "second", false));
         client.deleteBucket(V, "link");
         assertFails(ErrorCode.BUCKET_NOT_FOUND, () -> link.head("key"));
     }
@@ -234,10 +247,11 @@ final class OmGroupsIT {
         put(near, "one", "");
         put(far, "two", "");
 
-        await().atMost(LONGEST_WAIT).until(() -> Stream.of(cluster.om(), second.om())
-                .allMatch(om -> Quotas.ofOwner(om.node().store().reader(), "ben")
-                        .filter(quota -> quota.getUsedNamespace() == 2)
-                        .isPresent()));
+        await().atMost(LONGEST_WAIT)
+                .until(() -> Stream.of(cluster.om(), second.om())
+                        .allMatch(om -> Quotas.ofOwner(om.node().store().reader(), "ben")
+                                .filter(quota -> quota.getUsedNamespace() == 2)
+                                .isPresent()));
 
         assertFails(ErrorCode.QUOTA_EXCEEDED, () -> put(near, "three", ""));
         assertFails(ErrorCode.QUOTA_EXCEEDED, () -> put(far, "three", ""));
@@ -264,10 +278,12 @@ final class OmGroupsIT {
         OzoneBucket cancelled = create("cancelled", FLAT);
         third.close();
         try {
-            client.omGroups().move(V, "waiting", "third");
-            client.omGroups().move(V, "cancelled", "third");
+            client.omGroups().move(V, "waiting", "third", false);
+            client.omGroups().move(V, "cancelled", "third", false);
             move("staying", "second");
             client.omGroups().cancelMove(V, "cancelled");
+            client.createBucket(V, "brief", FLAT);
+            client.deleteBucket(V, "brief");
             Stream.of(staying, waiting, cancelled).forEach(bucket -> put(bucket, "key", "content"));
         } finally {
             third.start();
@@ -289,7 +305,10 @@ final class OmGroupsIT {
         lookup.getLookupKeyBuilder().setVolume(V).setBucket("old").setKey("key");
         try (Channels channels = new Channels()) {
             var root = OzoneManagerGrpc.newBlockingStub(channels.to(cluster.om().address()));
-            move("old", "second");
+            assertThat(root.query(lookup.build()).hasKey()).isTrue();
+            assertFails(ErrorCode.INVALID_STATE, () -> client.omGroups().move(V, "old", "second", false));
+            client.omGroups().move(V, "old", "second", true);
+            OtherGroup.awaitEnd(client, V, "old");
 
             assertThatThrownBy(() -> root.query(lookup.build()))
                     .satisfies(e -> assertThat(Rpc.fromStatus(e)).hasMessageContaining("Upgrade it"));
@@ -308,13 +327,14 @@ final class OmGroupsIT {
         }
         client.omGroups().add("second", List.of(second.om().address()));
         assertThat(client.omGroups().list()).extracting(OmGroup::getName).containsExactly("second", "third");
-        try (OzoneClient misled =
-                        OzoneClient.connect(cluster.clientSettings(), List.of(second.om().address()), "ann");
+        try (OzoneClient misled = OzoneClient.connect(
+                        cluster.clientSettings(), List.of(second.om().address()), "ann");
                 Channels channels = new Channels()) {
             assertFails(ErrorCode.CONFIGURATION, () -> misled.createVolume("other", VolumeOptions.DEFAULT));
             HoldDeletionsCommand.Builder hold = HoldDeletionsCommand.newBuilder();
             hold.getHoldBuilder().setId("backup");
-            assertThatThrownBy(() -> OmBackupsGrpc.newBlockingStub(channels.to(cluster.om().address()))
+            assertThatThrownBy(() -> OmBackupsGrpc.newBlockingStub(
+                                    channels.to(cluster.om().address()))
                             .holdDeletions(hold.build()))
                     .hasMessageContaining("not implemented");
         }

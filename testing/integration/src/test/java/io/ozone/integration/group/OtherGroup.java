@@ -1,16 +1,16 @@
 package io.ozone.integration.group;
 
-import io.ozone.wire.om.BucketPlace;
-import java.time.Duration;
-import io.ozone.cluster.EmbeddedCluster;
-import io.ozone.common.rpc.FreePort;
-import java.util.List;
-import io.ozone.om.OmServer;
-import io.ozone.client.OzoneClient;
-import io.ozone.common.settings.Settings;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.ozone.client.OzoneClient;
+import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.rpc.FreePort;
+import io.ozone.common.settings.Settings;
+import io.ozone.om.OmServer;
+import io.ozone.wire.om.BucketPlace;
+import java.time.Duration;
+import java.util.List;
 
 /** An OM beside an embedded cluster, as a further group of it. */
 public final class OtherGroup implements AutoCloseable {
@@ -38,7 +38,8 @@ public final class OtherGroup implements AutoCloseable {
 
     /** Returns when the move has ended in all groups. */
     public static void move(OzoneClient client, String volume, String bucket, String group) {
-        client.omGroups().move(volume, bucket, group);
+        awaitEnd(client, volume, bucket);
+        client.omGroups().move(volume, bucket, group, false);
         BucketPlace place = awaitEnd(client, volume, bucket);
         assertThat(place.getRoute().getGroup()).as(place.getFailure()).isEqualTo(group);
     }
