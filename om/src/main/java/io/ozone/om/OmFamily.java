@@ -1,5 +1,6 @@
 package io.ozone.om;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -16,14 +17,13 @@ import io.ozone.om.openfile.FileLeases;
 import io.ozone.om.service.Family;
 import io.ozone.om.service.GroupService;
 import io.ozone.raft.CommandLog;
-import io.ozone.server.DaemonThreads;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.NullMarked;
 
 /** The parts with which an OM works with the other groups of its cluster. In a cluster with one group they are idle. */
@@ -36,11 +36,11 @@ final class OmFamily implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final int MOST_PAGE_BYTES = 512 << 10;
 
-    /** A move waits for the root's own service, so they share no threads. */
-    private final ExecutorService moveThreads = DaemonThreads.pool("om-moves", 16);
+    /** Moves and their steps may wait long for a group or for SCM, and must not keep others waiting. */
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("om-groups-", 1).factory());
 
-    private final ExecutorService serviceThreads = DaemonThreads.pool("om-groups", 32);
-    private final ExecutorService rootThreads = DaemonThreads.pool("om-root-rows", 8);
+    private final ServiceClaim claim;
     private final CommandLog<OmCommand, OmReply> node;
     private final Map<String, String> addresses;
     private final OtherGroups groups;
@@ -59,10 +59,12 @@ final class OmFamily implements AutoCloseable {
             Settings settings,
             String clusterId,
             CommandLog<OmCommand, OmReply> node,
+            ServiceClaim claim,
             Clock clock,
             Channels channels,
             Map<String, String> addresses) {
         this.node = node;
+        this.claim = claim;
         this.clock = clock;
         this.oldClients = new OldClients(clock);
         this.addresses = addresses;
@@ -72,19 +74,33 @@ final class OmFamily implements AutoCloseable {
                 () -> node.store().reader(),
                 () -> addresses.values().stream().sorted().toList());
         this.pageBytes = (int) Math.min(MOST_PAGE_BYTES, settings.get(OmSettings.RATIS_SEGMENT_SIZE) / 4);
-        this.moves = new BucketMoves(groups, new Proposals(node), moveThreads);
-        this.reporter = new Reporter(groups, node, pageBytes);
+        this.moves = new BucketMoves(groups, new Proposals(node), threads);
+        this.reporter = new Reporter(groups, node, this::requireOriginal, pageBytes);
     }
 
-    GroupService service(ServiceClaim claim, FileLeases leases, NotificationTargets targets) {
-        GroupService.Means means =
-                new GroupService.Means(claim::beginEpoch, leases::renewAll, placement::hear, targets, pageBytes);
-        return new GroupService(node, groups, means, addresses, serviceThreads);
+    /** An old copy would undo revocations in all groups, and answer for buckets that have left. */
+    private void requireOriginal() {
+        claim.obstacle().ifPresent(obstacle -> {
+            throw ErrorCode.NOT_READY.failure("%s", obstacle.getMessage());
+        });
+    }
+
+    GroupService service(FileLeases leases, NotificationTargets targets) {
+        GroupService.Means means = new GroupService.Means(
+                this::requireOriginal, claim::beginEpoch, leases::renewAll, placement::hear, targets, pageBytes);
+        return new GroupService(node, groups, means, addresses, threads);
     }
 
     Family forClients() {
-        RootRows rootRows = new RootRows(groups, rootThreads, Clock.SYSTEM);
-        return new Family(rootRows, reporter, placement, oldClients, () -> serviceThreads.execute(moves::run), clock);
+        RootRows rootRows = new RootRows(groups, threads, Clock.SYSTEM);
+        return new Family(
+                rootRows,
+                reporter,
+                placement,
+                oldClients,
+                () -> threads.execute(moves::run),
+                this::requireOriginal,
+                clock);
     }
 
     void schedule(PeriodicTasks tasks) {
@@ -95,6 +111,6 @@ final class OmFamily implements AutoCloseable {
 
     @Override
     public void close() {
-        List.of(moveThreads, serviceThreads, rootThreads).forEach(ExecutorService::shutdownNow);
+        threads.shutdownNow();
     }
 }

@@ -300,8 +300,8 @@ public final class OmServer implements AutoCloseable {
             parts.add(readers::shutdownNow);
             CallThreads callThreads = new CallThreads(() -> node.store().exceedsCache(), readers);
             service.beginCallsOn(callThreads);
-            OmFamily family =
-                    parts.add(new OmFamily(settings, identity.version().clusterId(), node, clock, channels, addresses));
+            OmFamily family = parts.add(
+                    new OmFamily(settings, identity.version().clusterId(), node, claim, clock, channels, addresses));
             service.belongTo(family.forClients());
             RewriteWork work = new RewriteWork(
                     proposals,
@@ -326,7 +326,7 @@ public final class OmServer implements AutoCloseable {
                                     new ConsolePassService(security),
                                     new BackupService(node, backupConstants(configured), addresses),
                                     new RewriteService(node, work, addresses, rewriteThreads),
-                                    family.service(claim, leases, targets),
+                                    family.service(leases, targets),
                                     withoutTokens(new LogFeedService(
                                             identity.version().clusterId(),
                                             node,

@@ -182,7 +182,7 @@ final class ShadowMove {
         List<OmCommand> work = new ArrayList<>(List.of(sessions.build(), directories.build()));
         new RandomSnapshots(random).continuation(source).ifPresent(work::add);
         for (OmCommand command : work) {
-            atSource.apply(command);
+            var _ = atSource.apply(command);
             atTarget(command);
         }
         assertThat(rowsOf(source)).isEqualTo(before);

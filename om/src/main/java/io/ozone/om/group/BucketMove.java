@@ -17,6 +17,8 @@ import io.ozone.wire.om.MoveStepRequest;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.RowPosition;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,12 +35,15 @@ final class BucketMove {
 
     private final OtherGroups groups;
     private final Proposals root;
+    private final Semaphore copies;
     private Move move;
 
     /** From then on clients may be waiting, so a failure gives the move up. */
     private boolean mayBeFrozen;
 
-    BucketMove(OtherGroups groups, Proposals root, Move move) {
+    /** @param copies limits the moves that copy while no client waits for them */
+    BucketMove(OtherGroups groups, Proposals root, Semaphore copies, Move move) {
+        this.copies = copies;
         this.groups = groups;
         this.root = root;
         this.move = move;
@@ -62,6 +67,9 @@ final class BucketMove {
             take(loser, Step.SETTLE);
             drop(loser);
         }
+        Stream.of(move.getSource(), move.getTarget())
+                .filter(group -> !group.equals(Homes.ROOT))
+                .forEach(this::seal);
         record(command(Step.END));
     }
 
@@ -71,8 +79,15 @@ final class BucketMove {
         }
     }
 
+    /** After the end, nobody would send the remaining steps to a copy of the group. */
+    private void seal(String group) {
+        if (send(group, command(Step.NONE), true).getHome().getPhase() != Home.Phase.SETTLED) {
+            throw ErrorCode.NOT_READY.failure("An earlier copy has replaced %s", Homes.describe(group));
+        }
+    }
+
     /** Returns why the bucket stays; empty = the target has it all. */
-    private Optional<String> tryCopy() {
+    private Optional<String> tryCopy() throws InterruptedException {
         try {
             copy();
             return Optional.empty();
@@ -84,12 +99,29 @@ final class BucketMove {
         }
     }
 
-    private void copy() {
-        mayBeFrozen = take(move.getSource(), Step.LEAVE).getHome().getPhase() == Home.Phase.FROZEN;
+    private void copy() throws InterruptedException {
+        mayBeFrozen = take(move.getSource(), Step.NONE).getHome().getPhase() == Home.Phase.FROZEN;
         if (mayBeFrozen) {
             freeze();
+        } else {
+            // A copy of the root that lacks the move would never end it.
+            send(Homes.ROOT, command(Step.NONE), true);
         }
         Home arriving = take(move.getTarget(), Step.ARRIVE).getHome();
+        boolean takesTurn = !mayBeFrozen && !move.getIsPlacement();
+        while (takesTurn && !copies.tryAcquire(1, TimeUnit.SECONDS)) {
+            requireUndecided();
+        }
+        try {
+            take(move.getSource(), Step.LEAVE);
+            sendPages(arriving);
+        } finally {
+            copies.release(takesTurn ? 1 : 0);
+        }
+    }
+
+    private void sendPages(Home begun) {
+        Home arriving = begun;
         while (true) {
             requireUndecided();
             MovePage page = read(arriving.getPosition());

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +19,9 @@ import org.slf4j.LoggerFactory;
 public final class BucketMoves implements PeriodicTasks.Task {
     private static final Logger LOG = LoggerFactory.getLogger(BucketMoves.class);
 
+    private static final int MOST_COPIES = 4;
+
+    private final Semaphore copies = new Semaphore(MOST_COPIES);
     private final OtherGroups groups;
     private final Proposals proposals;
     private final Executor threads;
@@ -51,7 +55,7 @@ public final class BucketMoves implements PeriodicTasks.Task {
 
     private void resume(Move move) {
         try {
-            new BucketMove(groups, proposals, move).run();
+            new BucketMove(groups, proposals, copies, move).run();
             obstacles.remove(move.getNumber());
         } catch (OzoneException e) {
             String reason = String.valueOf(e.getMessage());

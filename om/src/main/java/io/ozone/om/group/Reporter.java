@@ -32,13 +32,18 @@ public final class Reporter implements PeriodicTasks.Task {
 
     private final OtherGroups groups;
     private final CommandLog<OmCommand, OmReply> node;
+    private final Runnable requireOriginal;
     private final int mostBytes;
 
     /** What the root has taken from this process, by the buckets' rows. Only the task uses it. */
     private final Map<String, ReportedBucket> taken = new HashMap<>();
 
-    /** @param mostBytes of one report */
-    public Reporter(OtherGroups groups, CommandLog<OmCommand, OmReply> node, int mostBytes) {
+    /**
+     * @param requireOriginal keeps a copy of this group from giving the root its addresses
+     * @param mostBytes of one report
+     */
+    public Reporter(OtherGroups groups, CommandLog<OmCommand, OmReply> node, Runnable requireOriginal, int mostBytes) {
+        this.requireOriginal = requireOriginal;
         this.groups = groups;
         this.node = node;
         this.mostBytes = mostBytes;
@@ -105,6 +110,7 @@ public final class Reporter implements PeriodicTasks.Task {
     }
 
     private RootNews send(ReportBucketsCommand report) {
+        requireOriginal.run();
         return groups.call(
                 Homes.ROOT,
                 (stub, to) -> stub.reportBuckets(ReportBucketsRequest.newBuilder()

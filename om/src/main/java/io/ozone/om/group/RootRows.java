@@ -14,8 +14,8 @@ import io.ozone.om.home.StoredRows;
 import io.ozone.om.state.LookupPending;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.wire.om.RootRowsReply;
-import io.ozone.wire.om.RootRowsRequest;
+import io.ozone.wire.om.GroupRowsReply;
+import io.ozone.wire.om.GroupRowsRequest;
 import io.ozone.wire.om.StoredRow;
 import java.time.Duration;
 import java.util.List;
@@ -29,34 +29,36 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds the root's volumes, links, identities and tokens to the rows of another group. They are fetched when a call
  * needs them, and kept while the root confirms their revision. So a call sees the rows of one moment, which is at most
- * three seconds ago, and the root's load does not follow the number of calls. Thread-safe.
+ * two seconds ago, and the root's load does not follow the number of calls. Thread-safe.
  */
 public final class RootRows {
-    private static final long LONGEST_NANOS = Duration.ofSeconds(3).toNanos();
+    private static final long LONGEST_NANOS = Homes.ROWS_KEPT.toNanos();
 
     /** Calls go on while the root is asked. */
     private static final long CONFIRMED_AFTER_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final int MOST_ANSWERS = 100_000;
-    private static final RootRowsRequest REVISION = RootRowsRequest.getDefaultInstance();
+    private static final GroupRowsRequest REVISION = GroupRowsRequest.getDefaultInstance();
 
     /** @param askedNanos when the latest question was sent whose answer had this revision */
-    private record Revision(long number, long askedNanos, Map<RootRowsRequest, List<StoredRow>> answers) {}
+    private record Revision(long number, long askedNanos, Map<GroupRowsRequest, List<StoredRow>> answers) {}
 
     private final OtherGroups groups;
     private final Executor threads;
     private final Clock clock;
-    private final Map<RootRowsRequest, CompletableFuture<Void>> asking = new ConcurrentHashMap<>();
+    private final Map<GroupRowsRequest, CompletableFuture<Void>> asking = new ConcurrentHashMap<>();
+    private final FarConfigurations configurations;
     private volatile Revision latest;
 
     public RootRows(OtherGroups groups, Executor threads, Clock clock) {
         this.groups = groups;
         this.threads = threads;
         this.clock = clock;
+        this.configurations = new FarConfigurations(groups, threads, Homes.ROWS_KEPT);
         this.latest = new Revision(-1, clock.nanos() - LONGEST_NANOS, Map.of());
     }
 
-    /** In any group but the root, the result may throw {@link LookupPending}. */
+    /** With several groups, the result may throw {@link LookupPending}. */
     public Reader addTo(Reader own) {
         return new Joined(own, latest);
     }
@@ -67,7 +69,7 @@ public final class RootRows {
     }
 
     private List<StoredRow> find(Revision revision, Table<?, ?> table, String key, boolean isPrefix) {
-        RootRowsRequest wanted = RootRowsRequest.newBuilder()
+        GroupRowsRequest wanted = GroupRowsRequest.newBuilder()
                 .setTable(table.name())
                 .setKey(key)
                 .setIsPrefix(isPrefix)
@@ -83,7 +85,7 @@ public final class RootRows {
         return rows;
     }
 
-    private CompletableFuture<Void> ask(RootRowsRequest wanted) {
+    private CompletableFuture<Void> ask(GroupRowsRequest wanted) {
         CompletableFuture<Void> own = new CompletableFuture<>();
         CompletableFuture<Void> earlier = asking.putIfAbsent(wanted, own);
         if (earlier != null) {
@@ -93,9 +95,9 @@ public final class RootRows {
                 () -> {
                     try {
                         long askedNanos = clock.nanos();
-                        RootRowsReply reply = groups.call(
+                        GroupRowsReply reply = groups.call(
                                 Homes.ROOT,
-                                (stub, to) -> stub.readRootRows(
+                                (stub, to) -> stub.readGroupRows(
                                         wanted.toBuilder().setTo(to).build()));
                         keep(wanted, reply, askedNanos);
                         return null;
@@ -110,7 +112,7 @@ public final class RootRows {
         return own;
     }
 
-    private synchronized void keep(RootRowsRequest wanted, RootRowsReply reply, long askedNanos) {
+    private synchronized void keep(GroupRowsRequest wanted, GroupRowsReply reply, long askedNanos) {
         boolean isSame = reply.getRevision() == latest.number && latest.answers.size() < MOST_ANSWERS;
         if (askedNanos - latest.askedNanos >= 0) {
             latest = new Revision(reply.getRevision(), askedNanos, isSame ? latest.answers : new ConcurrentHashMap<>());
@@ -134,7 +136,11 @@ public final class RootRows {
         }
 
         @Override
+        @SuppressWarnings("unchecked")
         public <K, V> Optional<V> get(Table<K, V> table, K key) {
+            if (OmTables.BUCKET_CONFIGURATIONS.equals(table)) {
+                return (Optional<V>) configurations.get(own, (String) key);
+            }
             Optional<V> found = own.get(table, key);
             // A name without a bucket here may be a link.
             if (found.isPresent() || !(BucketTables.isOfRoot(table) || OmTables.BUCKETS.equals(table)) || isRoot()) {

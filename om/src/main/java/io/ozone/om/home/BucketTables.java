@@ -64,7 +64,7 @@ public final class BucketTables {
     }
 
     /** The bucket's row; empty = this row, or this prefix of rows, belongs to no single bucket. */
-    static Optional<String> bucketOf(Table<?, ?> table, @Nullable Object key) {
+    public static Optional<String> bucketOf(Table<?, ?> table, @Nullable Object key) {
         if (!(key instanceof String row) || !row.startsWith("/")) {
             return Optional.empty();
         }

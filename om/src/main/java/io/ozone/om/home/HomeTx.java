@@ -67,6 +67,10 @@ public record HomeTx(Tx tx, Homes homes, Stamp stamp, OmCommand command) impleme
         if (!homes.isRoot() && (OmTables.VOLUMES.equals(table) || OmTables.BUCKET_COUNT.equals(key))) {
             return;
         }
+        if (OmTables.BUCKETS.equals(table)
+                && stamp.timeMillis() < homes.of((String) key).getTakenUntilMillis()) {
+            throw new Refusal(ErrorCode.BUCKET_ALREADY_EXISTS, "The link " + key + " is still being deleted");
+        }
         beforeChange(table, key, value instanceof Bucket bucket && bucket.hasSource());
         tx.put(table, key, value);
     }
@@ -99,6 +103,13 @@ public record HomeTx(Tx tx, Homes homes, Stamp stamp, OmCommand command) impleme
         }
         if (!homes.isRoot()) {
             tx.put(OmTables.HOMES, bucketRow, home.toBuilder().setDeleted(true).build());
+        } else if (tx.get(OmTables.BUCKETS, bucketRow).filter(Bucket::hasSource).isPresent()) {
+            // A call for a new bucket of this name must not reach the link's bucket. Clocks may differ by a second.
+            long millis = stamp.timeMillis() + Homes.ROWS_KEPT.plusSeconds(1).toMillis();
+            tx.put(
+                    OmTables.HOMES,
+                    bucketRow,
+                    home.toBuilder().setTakenUntilMillis(millis).build());
         } else if (home.getRoute().getNumber() != 0) {
             tx.put(OmTables.HOMES, bucketRow, home.toBuilder().clearRoute().build());
         }

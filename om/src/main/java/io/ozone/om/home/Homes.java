@@ -9,6 +9,7 @@ import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.Home;
 import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.Route;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class Homes {
     /** The name of the root. */
     public static final String ROOT = "";
+
+    /** For how long a group uses rows that it has read from another. */
+    public static final Duration ROWS_KEPT = Duration.ofSeconds(2);
 
     private static final String STATE = "state";
 

@@ -1,6 +1,7 @@
 package io.ozone.om.service;
 
 import com.google.protobuf.Message;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.peers.BucketCalls;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Reader;
@@ -13,6 +14,7 @@ import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.om.BucketName;
+import io.ozone.wire.om.CreateBucketCommand;
 import io.ozone.wire.om.OmCommand;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
  * What {@link OmService} needs in a cluster with several groups.
  *
  * @param onMove runs after a command that may have begun a move, or given one up
+ * @param requireOriginal as in {@link GroupService.Means}
  * @param clock that of the log's entries
  */
 @NullMarked
@@ -32,6 +35,7 @@ public record Family(
         Placement placement,
         OldClients oldClients,
         Runnable onMove,
+        Runnable requireOriginal,
         Clock clock) {
     /** Fills what only the root's leader knows. */
     CompletableFuture<OmCommand> admit(Reader rows, OmCommand command, Executor threads) {
@@ -41,6 +45,14 @@ public record Family(
                     .setOldClientMillis(
                             oldClients.usedMillis(command.getMoveBucket().getName()));
             return CompletableFuture.completedFuture(admitted.build());
+        }
+        if (command.hasCreateBucket()) {
+            CreateBucketCommand create = command.getCreateBucket();
+            String row = Rows.bucket(create.getVolume(), create.getBucket());
+            // A refusal in the log would be final for this call.
+            if (clock.millis() < Homes.homeOf(rows, row).getTakenUntilMillis()) {
+                throw ErrorCode.BUSY.failure("Some OM groups still know %s as a link", row);
+            }
         }
         if (!isPlaced(rows, command)) {
             return CompletableFuture.completedFuture(
@@ -57,6 +69,13 @@ public record Family(
                 && command.hasRoute()
                 && !command.getCreateBucket().hasSource()
                 && Homes.find(rows).isPresent();
+    }
+
+    /** Only a copy of the root answers reads, for the operator who looks into it. */
+    void beforeRead(Reader stored) {
+        if (!Homes.stateOf(stored).getName().equals(Homes.ROOT)) {
+            requireOriginal.run();
+        }
     }
 
     /** For a command that has succeeded. */

@@ -12,6 +12,7 @@ import io.ozone.om.background.Proposals;
 import io.ozone.om.command.group.BucketReports;
 import io.ozone.om.command.group.MovedRows;
 import io.ozone.om.group.OtherGroups;
+import io.ozone.om.home.BucketTables;
 import io.ozone.om.home.HomeTx;
 import io.ozone.om.home.Homes;
 import io.ozone.om.home.StoredRows;
@@ -19,6 +20,8 @@ import io.ozone.om.state.Counters;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.CommandLog;
 import io.ozone.wire.om.Addressee;
+import io.ozone.wire.om.GroupRowsReply;
+import io.ozone.wire.om.GroupRowsRequest;
 import io.ozone.wire.om.LastPage;
 import io.ozone.wire.om.MovePage;
 import io.ozone.wire.om.MovePageRequest;
@@ -31,8 +34,6 @@ import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.ReportBucketsCommand;
 import io.ozone.wire.om.ReportBucketsRequest;
 import io.ozone.wire.om.RootNews;
-import io.ozone.wire.om.RootRowsReply;
-import io.ozone.wire.om.RootRowsRequest;
 import io.ozone.wire.om.StoredRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,12 +51,14 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
     /**
      * What the steps of a move need from the rest of the OM.
      *
+     * @param requireOriginal fails unless SCM has confirmed that these OMs run on no older copy of their group
      * @param beginEpoch returns when SCM refuses every earlier copy of this group
      * @param renewFileLeases gives the writers of all open files a whole period
      * @param onReport is told the name of the group that has reported
      * @param pageBytes a page must fit into a log entry of the target, whose settings are taken to be the same
      */
     public record Means(
+            Runnable requireOriginal,
             Runnable beginEpoch,
             Runnable renewFileLeases,
             Consumer<String> onReport,
@@ -150,20 +153,29 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
     }
 
     @Override
-    public void readRootRows(RootRowsRequest request, StreamObserver<RootRowsReply> observer) {
+    public void readGroupRows(GroupRowsRequest request, StreamObserver<GroupRowsReply> observer) {
         answer(observer, request.getTo(), () -> {
             try (Snapshot rows = node.store().snapshot()) {
-                RootRowsReply.Builder reply =
-                        RootRowsReply.newBuilder().setRevision(Counters.get(rows, HomeTx.ROOT_REVISION));
+                GroupRowsReply.Builder reply =
+                        GroupRowsReply.newBuilder().setRevision(Counters.get(rows, HomeTx.ROOT_REVISION));
                 if (!request.getTable().isEmpty()) {
-                    reply.addAllRows(read(rows, StoredRows.table(request.getTable()), request));
+                    Table<String, Object> table = StoredRows.table(request.getTable());
+                    if (BucketTables.isBelowBucket(table)) {
+                        Homes.find(rows)
+                                .orElseThrow()
+                                .requireServed(
+                                        BucketTables.bucketOf(table, request.getKey())
+                                                .orElseThrow(),
+                                        null);
+                    }
+                    reply.addAllRows(read(rows, table, request));
                 }
                 return reply.build();
             }
         });
     }
 
-    private static List<StoredRow> read(Reader stored, Table<String, Object> table, RootRowsRequest request) {
+    private static List<StoredRow> read(Reader stored, Table<String, Object> table, GroupRowsRequest request) {
         if (!request.getIsPrefix()) {
             return List.of(StoredRows.read(stored, table, request.getKey()));
         }
@@ -194,6 +206,7 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
                 .thenApplyAsync(
                         _ -> {
                             groups.requireAddressee(node.store().reader(), to);
+                            means.requireOriginal.run();
                             try {
                                 return work.run();
                             } catch (InterruptedException e) {

@@ -444,8 +444,10 @@ public final class OmService extends OzoneManagerImplBase {
     }
 
     private CompletableFuture<Void> barrier(OmQuery query) {
-        return (query.getAllowFollower() ? node.followerReadBarrier() : node.readBarrier())
-                .thenRun(() -> HomeCheck.require(rows(), query));
+        return (query.getAllowFollower() ? node.followerReadBarrier() : node.readBarrier()).thenRun(() -> {
+            family.ifPresent(others -> others.beforeRead(node.store().reader()));
+            HomeCheck.require(rows(), query);
+        });
     }
 
     private CompletableFuture<OmAnswer> answer(OmQuery query, CallCheck check) {

@@ -239,6 +239,23 @@ final class OmGroupsIT {
     }
 
     @Test
+    void aNameThatWasALinkNeverLeadsToTheOldBucket() {
+        OzoneBucket first = create("first", FLAT);
+        move("first", "third");
+        client.linkBucket(V, "first", V, "current");
+        OzoneBucket current = client.bucket(V, "current");
+        put(current, "early", "");
+
+        try (OzoneClient other = cluster.client()) {
+            other.deleteBucket(V, "current");
+            other.createBucket(V, "current", FLAT);
+        }
+        put(current, "late", "");
+
+        assertFails(ErrorCode.KEY_NOT_FOUND, () -> first.head("late"));
+    }
+
+    @Test
     void anOwnersQuotaCountsTheBucketsOfAllGroups() {
         OzoneBucket near = create("near", FLAT.withOwner("ben"));
         OzoneBucket far = create("far", FLAT.withOwner("ben"));

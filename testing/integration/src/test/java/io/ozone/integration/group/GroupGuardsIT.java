@@ -1,0 +1,144 @@
+package io.ozone.integration.group;
+
+import static io.ozone.integration.group.OtherGroup.LONGEST_WAIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.ozone.client.BucketOptions;
+import io.ozone.client.OmGroups;
+import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
+import io.ozone.client.VolumeOptions;
+import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.acl.AclText;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Channels;
+import io.ozone.om.home.Homes;
+import io.ozone.wire.om.BucketConfiguration;
+import io.ozone.wire.om.BucketConfigurationKind;
+import io.ozone.wire.om.GroupRowsRequest;
+import io.ozone.wire.om.OmGroupsGrpc;
+import io.ozone.wire.om.OmQuery;
+import io.ozone.wire.om.OzoneManagerGrpc;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No group judges or answers by rows that another group has now. */
+@Timeout(300)
+final class GroupGuardsIT {
+    private static final String V = "volume";
+    private static final String B = "bucket";
+
+    @TempDir
+    Path directory;
+
+    private EmbeddedCluster cluster;
+    private OtherGroup second;
+    private OzoneClient client;
+
+    @BeforeEach
+    void start() {
+        cluster = EmbeddedCluster.at(directory)
+                .ephemeralPorts()
+                .withoutS3()
+                .datanodes(1)
+                .set("ozone.acl.enabled", "true")
+                .start();
+        cluster.awaitWritable(LONGEST_WAIT);
+        client = cluster.client();
+        client.createVolume(V, VolumeOptions.DEFAULT);
+        client.createBucket(V, B, BucketOptions.DEFAULT);
+        second = new OtherGroup(cluster, "second");
+        OtherGroup.move(client, V, B, "second");
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        second.close();
+        cluster.close();
+    }
+
+    @Test
+    void theRootJudgesALinkByThePolicyOfItsBucketInAnotherGroup() {
+        client.createVolume("s3v", VolumeOptions.DEFAULT);
+        client.volumeAcl("s3v").add(AclText.parseAll("world::a"));
+        client.volumeAcl(V).add(AclText.parseAll("world::r"));
+        client.bucketAcl(V, B).add(AclText.parseAll("world::a"));
+        client.access().setUnified(V, B, true);
+        client.putBucketConfiguration(
+                V,
+                B,
+                BucketConfiguration.newBuilder()
+                        .setKind(BucketConfigurationKind.POLICY)
+                        .setDocument(ByteString.copyFromUtf8("""
+                                {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": {"AWS": "ann"},
+                                  "Action": "ozone:PutNativeAcl", "Resource": "arn:aws:s3:::bucket"}]}"""))
+                        .build());
+        await().atMost(LONGEST_WAIT).until(() -> links("ben"));
+
+        assertThat(links("ann")).isFalse();
+    }
+
+    private boolean links(String user) {
+        try (OzoneClient own = OzoneClient.connect(
+                cluster.clientSettings(), List.of(cluster.om().address()), user)) {
+            own.linkBucket(V, B, "s3v", "link-of-" + user);
+            return true;
+        } catch (OzoneException e) {
+            assertThat(e).hasMessageContaining("needs 'write_acl'");
+            return false;
+        }
+    }
+
+    @Test
+    void anOldCopyOfAGroupAnswersNeitherClientsNorOtherGroups() throws IOException {
+        client.bucket(V, B).put("key", ByteString.EMPTY, PutOptions.DEFAULT);
+        OmQuery.Builder lookup =
+                OmQuery.newBuilder().setRoute(client.omGroups().find(V, B).getRoute());
+        lookup.getCallerBuilder().setUser(System.getProperty("user.name"));
+        lookup.getLookupKeyBuilder().setVolume(V).setBucket(B).setKey("key");
+        GroupRowsRequest.Builder rows = GroupRowsRequest.newBuilder();
+        rows.getToBuilder()
+                .setClusterId(cluster.scm().clusterId())
+                .setFamily(Homes.stateOf(cluster.om().node().store().reader()).getFamily())
+                .setGroup("second");
+        Path state = directory.resolve("second");
+        second.close();
+        copy(state, directory.resolve("copy"));
+        second.start();
+        OtherGroup.move(client, V, B, OmGroups.ROOT);
+        second.close();
+        Files.move(state, directory.resolve("original"));
+        Files.move(directory.resolve("copy"), state);
+
+        second.start();
+
+        await().atMost(LONGEST_WAIT).until(() -> second.om().node().isRefused());
+        try (Channels channels = new Channels()) {
+            var channel = channels.to(second.om().address());
+            assertThatThrownBy(() -> OzoneManagerGrpc.newBlockingStub(channel).query(lookup.build()))
+                    .hasMessageContaining("runs on a copy");
+            assertThatThrownBy(() -> OmGroupsGrpc.newBlockingStub(channel).readGroupRows(rows.build()))
+                    .hasMessageContaining("runs on a copy");
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+}
