@@ -18,6 +18,9 @@
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-s3gateway</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-filesystem</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

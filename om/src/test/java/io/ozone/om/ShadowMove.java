@@ -37,7 +37,8 @@ import java.util.stream.Stream;
 
 /**
  * Moves a bucket of a simulated root to another group, in steps between the simulation's own commands. Each move is
- * compared with its source and then given up, so the simulation needs to know nothing of it. Earlier steps arrive again.
+ * compared with its source and then given up, so the simulation needs to know nothing of it. Earlier steps arrive
+ * again.
  */
 final class ShadowMove {
     private static final String TARGET = "second";

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lowest layer of a command in a cluster with several groups. A command that touches a row of a bucket which this
- * group does not serve is refused, so it can't free that bucket's blocks, or take its rows for absent. Only the bucket's
- * own row can be read, because the root keeps one for every bucket.
+ * group does not serve is refused, so it can't free that bucket's blocks, or take its rows for absent. Only the
+ * bucket's own row can be read, because the root keeps one for every bucket.
  */
 public record HomeTx(Tx tx, Homes homes, Stamp stamp, OmCommand command) implements Tx {
     /** Row of {@link OmTables#META}: the number of the last command that has changed what groups read from the root. */

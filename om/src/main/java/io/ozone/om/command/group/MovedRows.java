@@ -23,7 +23,6 @@ import io.ozone.wire.om.StoredRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** The rows of a moving bucket, page by page: the source reads them, and the group that loses the bucket drops them. */
@@ -45,6 +44,7 @@ public final class MovedRows {
     private final String bucketRow;
     private RowPosition position;
     private int work;
+    private int bytes;
 
     MovedRows(Reader stored, String bucketRow, RowPosition position) {
         this.stored = stored;
@@ -60,13 +60,12 @@ public final class MovedRows {
         Home home = MoveSteps.require(stored, move, Home.Phase.LEAVING, Home.Phase.FROZEN);
         MovedRows rows = new MovedRows(stored, move.getBucket(), after);
         MovePage.Builder page = MovePage.newBuilder();
-        AtomicInteger bytes = new AtomicInteger();
         boolean isCurrent = rows.walk(ORDER, (table, row, value) -> {
             for (StoredRow sent : rows.toSend(table, row, value)) {
                 page.addRows(sent);
-                bytes.addAndGet(sent.getSerializedSize());
+                rows.bytes += sent.getSerializedSize();
             }
-            return bytes.get() < mostBytes;
+            return rows.bytes < mostBytes;
         });
         if (isCurrent && home.getPhase() == Home.Phase.FROZEN) {
             page.setLast(rows.lastPage(home.getLast()));

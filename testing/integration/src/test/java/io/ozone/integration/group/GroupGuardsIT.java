@@ -128,9 +128,9 @@ final class GroupGuardsIT {
         try (Channels channels = new Channels()) {
             var channel = channels.to(second.om().address());
             assertThatThrownBy(() -> OzoneManagerGrpc.newBlockingStub(channel).query(lookup.build()))
-                    .hasMessageContaining("runs on a copy");
+                    .hasMessageContaining("newer state");
             assertThatThrownBy(() -> OmGroupsGrpc.newBlockingStub(channel).readGroupRows(rows.build()))
-                    .hasMessageContaining("runs on a copy");
+                    .hasMessageContaining("newer state");
         }
     }
 

@@ -56,7 +56,7 @@ public final class OtherGroup implements AutoCloseable {
 
     void start() {
         om = OmServer.start(settings);
-        await().atMost(LONGEST_WAIT).until(om::isLeader);
+        await().atMost(LONGEST_WAIT).until(om.node()::isLeader);
     }
 
     @Override
