@@ -29,6 +29,7 @@ class EveryRuleTest extends OneOmTest {
             QueryCase.SERVICE_LIST,
             QueryCase.LIST_VOLUMES,
             QueryCase.RENEW_LEASES,
+            QueryCase.FIND_BUCKET,
             QueryCase.GET_SPACE);
 
     private long session;

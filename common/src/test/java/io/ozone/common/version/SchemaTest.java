@@ -40,6 +40,7 @@ class SchemaTest {
                     io.ozone.wire.om.RewriteBatch.getDescriptor(),
                     io.ozone.wire.om.Mirror.getDescriptor(),
                     io.ozone.wire.om.SiteRequest.getDescriptor(),
+                    io.ozone.wire.om.Home.getDescriptor(),
                     Amount.getDescriptor(),
                     Manifest.getDescriptor())
             .map(Descriptor::getFile)

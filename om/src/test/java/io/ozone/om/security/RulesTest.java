@@ -42,6 +42,6 @@ class RulesTest {
 
     private static String row(Descriptor whole, int number, String suffix, CallRule rule) {
         String name = whole.findFieldByNumber(number).getMessageType().getName();
-        return "| " + name.substring(0, name.length() - suffix.length()) + " | " + rule.text() + " |";
+        return "| " + name.replaceFirst(suffix + "$", "") + " | " + rule.text() + " |";
     }
 }
