@@ -122,6 +122,12 @@ public final class ThreadCalls {
         return Executors.newFixedThreadPool(1, threads);
     }
 
+    /** The scheduler knows no virtual threads. */
+    @Replaces(Executors.class)
+    public static ExecutorService newThreadPerTaskExecutor(ThreadFactory unused) {
+        return pool("task", Integer.MAX_VALUE);
+    }
+
     /** Calls are so rare here that each would start a thread. One pool in eight still ends its idle threads soon. */
     @Replaces(DaemonThreads.class)
     public static ThreadPoolExecutor pool(String name, int threads) {
