@@ -88,7 +88,7 @@ final class CheckpointCopier {
         }
         Archive.Listing listing = archive.list(group);
         // Verifying takes long, so it comes before the checkpoint, which its member keeps only while it is read.
-        Receipts receipts = usableReceipts(before, listing, full);
+        Receipts receipts = usableReceipts(before, listing);
         LiveCheckpoint live = LiveCheckpoint.take(cluster, group);
         NewCheckpoint checkpoint = live.taken();
         Manifest.Builder manifest = Manifest.newBuilder()
@@ -130,9 +130,8 @@ final class CheckpointCopier {
         return status.getClusterVersion() >= ClusterVersion.BACKUP_RECEIPTS;
     }
 
-    private Receipts usableReceipts(BackupStatus status, Archive.Listing listing, boolean full) {
-        Receipts receipts = allowsReceipts(status) ? Receipts.read(archive, listing) : Receipts.NONE;
-        return full ? receipts.verified(archive) : receipts;
+    private Receipts usableReceipts(BackupStatus status, Archive.Listing listing) {
+        return allowsReceipts(status) ? Receipts.read(archive, listing) : Receipts.NONE;
     }
 
     private void noteStored(BackupStatus before, StoredFile file) {

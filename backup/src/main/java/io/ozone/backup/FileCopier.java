@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.raft.CheckpointFile;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,35 +29,30 @@ final class FileCopier {
     }
 
     /**
-     * Notes what need not be stored again. The last checkpoint goes first, because a receipt that could not be deleted
-     * may name damaged pieces which a full checkpoint has replaced.
+     * Notes what need not be stored again. A receipt may be older or newer than the repair of a damaged piece, so its
+     * pieces are read first, and then take precedence.
      *
      * @param full use no piece of the last checkpoint
      * @return the listed receipts that are of no use
      */
     List<String> reuse(Archive.Listing listing, Manifest last, Receipts receipts, boolean full) {
         Set<String> usable = new HashSet<>(listing.pieces());
-        for (StoredFile file : last.getFilesList()) {
-            if (full) {
-                file.getPiecesList().forEach(usable::remove);
-            } else {
-                reuse(file, usable);
-            }
+        if (full) {
+            last.getFilesList().forEach(file -> file.getPiecesList().forEach(usable::remove));
         }
-        Set<Long> wanted = checkpoint.files().stream()
-                .map(CheckpointFile::getIdentity)
-                .filter(identity -> !byIdentity.containsKey(identity))
-                .collect(Collectors.toSet());
-        List<String> useless = new ArrayList<>();
-        for (String name : listing.receipts()) {
-            StoredFile file = receipts.files().get(name);
-            if (file != null && wanted.contains(file.getIdentity()) && usable.containsAll(file.getPiecesList())) {
-                reuse(file, usable);
-            } else {
-                useless.add(name);
-            }
-        }
-        return useless;
+        Set<Long> wanted =
+                checkpoint.files().stream().map(CheckpointFile::getIdentity).collect(Collectors.toSet());
+        Set<StoredFile> known = Set.copyOf(last.getFilesList());
+        Map<String, StoredFile> intact = receipts.verified(
+                archive,
+                file -> wanted.contains(file.getIdentity())
+                        && !known.contains(file)
+                        && usable.containsAll(file.getPiecesList()));
+        intact.values().forEach(file -> reuse(file, usable));
+        last.getFilesList().forEach(file -> reuse(file, usable));
+        return listing.receipts().stream()
+                .filter(name -> !intact.containsKey(name))
+                .toList();
     }
 
     private void reuse(StoredFile file, Set<String> usable) {
@@ -66,7 +60,7 @@ final class FileCopier {
                 .filter(usable::contains)
                 .forEach(piece -> piecesByHash.putIfAbsent(Archive.hashOfPiece(piece), piece));
         if (file.getIdentity() != 0 && usable.containsAll(file.getPiecesList())) {
-            byIdentity.put(file.getIdentity(), file);
+            byIdentity.putIfAbsent(file.getIdentity(), file);
         }
     }
 

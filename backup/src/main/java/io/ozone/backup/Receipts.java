@@ -4,6 +4,7 @@ import io.ozone.wire.backup.StoredFile;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 
 /**
  * The table files that are completely stored, but in no manifest yet. A receipt names the pieces of one such file.
@@ -25,15 +26,16 @@ record Receipts(Map<String, StoredFile> files) {
         return new Receipts(files);
     }
 
-    /** Reads the pieces, and leaves out each file with a damaged one. */
-    Receipts verified(Archive archive) {
+    /** Reads the pieces, and returns the wanted files that have no damaged one. */
+    Map<String, StoredFile> verified(Archive archive, Predicate<StoredFile> wanted) {
         Map<String, StoredFile> intact = new ConcurrentSkipListMap<>();
         Parallel.forEach(List.copyOf(files.entrySet()), receipt -> {
-            if (receipt.getValue().getPiecesList().stream().allMatch(piece -> isIntact(archive, piece))) {
+            if (wanted.test(receipt.getValue())
+                    && receipt.getValue().getPiecesList().stream().allMatch(piece -> isIntact(archive, piece))) {
                 intact.put(receipt.getKey(), receipt.getValue());
             }
         });
-        return new Receipts(intact);
+        return intact;
     }
 
     private static boolean isIntact(Archive archive, String piece) {

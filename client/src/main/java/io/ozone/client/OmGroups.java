@@ -12,6 +12,7 @@ import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.ServiceListQuery;
+import io.ozone.wire.om.Services;
 import java.security.SecureRandom;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -43,11 +44,17 @@ public final class OmGroups {
         om.requireVersion("OM groups", ClusterVersion.OM_GROUPS);
         OmQuery.Builder services = OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance());
         OmAnswer root = om.queryLeader(services);
-        String clusterId = om.queryAt(addresses, services).getServices().getClusterId();
+        Services joining = om.queryAt(addresses, services).getServices();
+        String clusterId = joining.getClusterId();
         if (!clusterId.equals(root.getServices().getClusterId())) {
             throw ErrorCode.WRONG_CLUSTER.failure(
                     "The OMs at %s belong to cluster %s. Initialise them with this cluster's SCMs",
                     String.join(",", addresses), clusterId);
+        }
+        if (joining.getHistory() == root.getServices().getHistory()) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "The OMs at %s are the root group. Name the addresses of a new OM service",
+                    String.join(",", addresses));
         }
         GroupState known = root.getGroups();
         long family = known.getFamily() != 0 ? known.getFamily() : new SecureRandom().nextLong() | 1;

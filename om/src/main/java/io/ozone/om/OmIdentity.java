@@ -91,6 +91,12 @@ record OmIdentity(Path directory, VersionFile version) {
                         settings.get(OmSettings.SCM_INIT_WAIT),
                         security.credentials())) {
             OmClaimReply reply = calls.claim(claim(peers));
+            if (reply.getKnown().getInFamily()) {
+                throw ErrorCode.NOT_IMPLEMENTED.failure(
+                        "Service %s is one of several OM groups. An earlier state would free the blocks of buckets that"
+                                + " have left it since, so it can't take over. Start the group's present OMs",
+                        reply.getKnown().getService());
+            }
             return reply.hasKnown() ? Optional.of(reply.getKnown()) : Optional.empty();
         }
     }

@@ -111,7 +111,7 @@ public final class OmServer implements AutoCloseable {
     private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(1);
     /** Other OMs and Recon make this call all the time. */
     private static final Set<String> OF_DAEMONS =
-            Set.of("GET_GROUP", "FIND_LANE", "TAKE_MOVE_STEP", "READ_MOVE_PAGE", "REPORT_BUCKETS", "READ_ROOT_ROWS");
+            Set.of("GET_GROUP", "FIND_LANE", "TAKE_MOVE_STEP", "READ_MOVE_PAGE", "REPORT_BUCKETS", "READ_GROUP_ROWS");
 
     private final OpenParts parts = new OpenParts();
     private final OmPeers peers;

@@ -6,6 +6,7 @@ import io.ozone.common.rpc.Rpc;
 import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Cursor;
+import io.ozone.om.home.Homes;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.RaftNode;
 import io.ozone.wire.raft.Epoch;
@@ -312,6 +313,7 @@ public final class ServiceClaim {
                         .setEpoch(epoch)
                         .addAllPredecessors(node.predecessors())
                         .setEmpty(isEmpty())
+                        .setInFamily(Homes.find(node.store().reader()).isPresent())
                         .build();
     }
 

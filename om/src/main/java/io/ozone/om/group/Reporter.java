@@ -38,6 +38,9 @@ public final class Reporter implements PeriodicTasks.Task {
     /** What the root has taken from this process, by the buckets' rows. Only the task uses it. */
     private final Map<String, ReportedBucket> taken = new HashMap<>();
 
+    /** The last row of a full report. The next one continues there, so that busy buckets hide no others. */
+    private @Nullable String after;
+
     /**
      * @param requireOriginal keeps a copy of this group from giving the root its addresses
      * @param mostBytes of one report
@@ -59,6 +62,12 @@ public final class Reporter implements PeriodicTasks.Task {
             ReportBucketsCommand report = read(null);
             RootNews news = send(report);
             report.getBucketsList().forEach(bucket -> taken.put(bucket.getRow().getKey(), bucket));
+            int bytes = report.getBucketsList().stream()
+                    .mapToInt(ReportedBucket::getSerializedSize)
+                    .sum();
+            after = bytes < mostBytes
+                    ? null
+                    : report.getBucketsList().getLast().getRow().getKey();
             news.getDeferredList().forEach(taken::remove);
             learn(news);
         } catch (OzoneException e) {
@@ -86,7 +95,7 @@ public final class Reporter implements PeriodicTasks.Task {
     private ReportBucketsCommand read(@Nullable String only) {
         ReportBucketsCommand.Builder report = ReportBucketsCommand.newBuilder();
         try (Snapshot rows = node.store().snapshot();
-                Cursor<String, Home> homes = rows.scan(OmTables.HOMES, only, null)) {
+                Cursor<String, Home> homes = rows.scan(OmTables.HOMES, only, only == null ? after : null)) {
             String name = Homes.stateOf(rows).getName();
             report.getGroupBuilder()
                     .setName(name)

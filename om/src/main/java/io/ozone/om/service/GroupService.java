@@ -17,11 +17,13 @@ import io.ozone.om.home.HomeTx;
 import io.ozone.om.home.Homes;
 import io.ozone.om.home.StoredRows;
 import io.ozone.om.state.Counters;
+import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.CommandLog;
 import io.ozone.wire.om.Addressee;
 import io.ozone.wire.om.GroupRowsReply;
 import io.ozone.wire.om.GroupRowsRequest;
+import io.ozone.wire.om.Home;
 import io.ozone.wire.om.LastPage;
 import io.ozone.wire.om.MovePage;
 import io.ozone.wire.om.MovePageRequest;
@@ -96,7 +98,8 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
             if (step.getPage().hasLast()) {
                 admit(step.getPageBuilder().getLastBuilder());
             }
-            if (step.getStep() == MoveStepCommand.Step.SETTLE) {
+            if (step.getStep() == MoveStepCommand.Step.SETTLE
+                    && hasWaitingWriters(step.getMove().getBucket())) {
                 means.renewFileLeases.run();
             }
             MoveStepReply reply =
@@ -106,6 +109,15 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
             }
             return reply;
         });
+    }
+
+    /** The renewal also keeps the files of dead writers in all other buckets open, so it must be rare. */
+    private boolean hasWaitingWriters(String bucketRow) {
+        Reader rows = node.store().reader();
+        Home.Phase phase = Homes.homeOf(rows, bucketRow).getPhase();
+        try (Cursor<String, ?> sessions = rows.scan(OmTables.OPEN_KEYS, bucketRow + "/", null)) {
+            return (phase == Home.Phase.ARRIVING || phase == Home.Phase.FROZEN) && sessions.next();
+        }
     }
 
     private void admit(LastPage.Builder last) {

@@ -135,6 +135,16 @@ final class HomeCheck {
         return admitted.build();
     }
 
+    /** Apart from the bucket's usage. */
+    static boolean changesBucketRow(OmCommand command) {
+        return switch (command.getCommandCase()) {
+            case DELETE_BUCKET, SET_BUCKET_PROPERTY, UNIFY -> true;
+            case CHANGE_ACL -> command.getChangeAcl().getName().isEmpty();
+            case SET_ATTRIBUTES -> command.getSetAttributes().getPath().isEmpty();
+            default -> false;
+        };
+    }
+
     /** The client repeats these queries at the other groups. */
     static OmAnswer withGroups(Reader stored, OmQuery query, OmAnswer answer) {
         return Optional.of(stored)

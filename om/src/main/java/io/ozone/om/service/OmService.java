@@ -167,8 +167,9 @@ public final class OmService extends OzoneManagerImplBase {
         }
         OwnerView owners = new OwnerView(command.getCaller().getGateway(), authorizer.hasAcls());
         CallCheck check = authorizer.begin(recent, command.getCaller(), origin);
-        asCaller(() -> runAtHome(command, check).thenApply(reply -> check.show(owners.show(reply))))
-                .thenCompose(reply -> tellRoot(command).thenApply(_ -> blockTokens.sign(reply)))
+        asCaller(() -> runAtHome(command, check)
+                        .thenCompose(reply -> tellRoot(command).thenApply(_ -> check.show(owners.show(reply)))))
+                .thenApply(blockTokens::sign)
                 .whenComplete((reply, failure) -> {
                     recent.after(command);
                     commandMeters.record(command.getCommandCase(), failure != null, start);
@@ -185,13 +186,14 @@ public final class OmService extends OzoneManagerImplBase {
                 });
     }
 
-    /** The root lists the bucket, and keeps its name taken. */
+    /** The root lists the bucket, keeps its name taken, and judges new links by its rights. */
     private CompletableFuture<Void> tellRoot(OmCommand command) {
-        if ((!command.hasDeleteBucket() && !command.hasSetBucketProperty())
+        if (!HomeCheck.changesBucketRow(command)
                 || Homes.stateOf(node.store().reader()).getName().equals(Homes.ROOT)) {
             return CompletableFuture.completedFuture(null);
         }
-        String bucket = BucketCalls.bucketOf(command).orElseThrow();
+        String bucket =
+                BucketCalls.bucketOf(BucketLinks.follow(rows(), command)).orElseThrow();
         return CompletableFuture.runAsync(() -> family.orElseThrow().reporter().reportNow(bucket), listThreads);
     }
 

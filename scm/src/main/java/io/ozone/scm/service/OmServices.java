@@ -191,6 +191,7 @@ public final class OmServices {
                 .setService(claim.getService())
                 .setEpoch(claim.getEpoch())
                 .setOm(claim.getOm())
+                .setInFamily(claim.getInFamily())
                 .setHeardMillis(clock.millis())
                 .setUnconfirmed(unconfirmed && replaced.isEmpty())
                 .addAllFormerServices(former.stream()

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a backup and a restore save of an attempt that was cut off. Each test has its own backup of one cluster. */
 @NullUnmarked
@@ -172,12 +174,13 @@ final class InterruptedBackupIT {
         assertThat(piecesOf(lastFiles())).doesNotContainAnyElementsOf(old).containsAnyElementsOf(interrupted);
     }
 
-    @Test
-    void aFullCheckpointTakesNoDamagedPieceFromAReceipt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCheckpointTakesNoDamagedPieceFromAReceipt(boolean full) throws Exception {
         backUpUntil(MANIFEST, false);
         destination.pieces("put").forEach(piece -> destination.put(piece, new byte[100]));
 
-        backUp(true);
+        backUp(full);
 
         assertThat(Verification.of(archive, Steps.QUIET).problems()).isEmpty();
     }
@@ -187,7 +190,7 @@ final class InterruptedBackupIT {
         for (int count = 1; count <= 2; count++) {
             destination.fails = call -> call.startsWith("delete");
             // Only the expiry may fail.
-            catchThrowable(() -> backUp(true));
+            var _ = catchThrowable(() -> backUp(true));
 
             for (Group group : Group.values()) {
                 assertThat(archive.histories(group).getLast().checkpoints()).hasSize(count);

@@ -57,6 +57,7 @@ public final class SmallLimits {
             Map.entry(NEW_SPARSE, 1),
             Map.entry("io/ozone/om/background/SnapshotDeletion.BATCH", 2),
             Map.entry("io/ozone/om/background/SnapshotRestores.BATCH", 2),
+            Map.entry("io/ozone/om/command/group/MovedRows.PAGE_WORK", 5),
             Map.entry("io/ozone/om/query/KeyWindow.PAGE_BLOCKS", 2),
             Map.entry("io/ozone/om/admission/SnapshotAdmission.BATCH", 2),
             Map.entry("io/ozone/scm/background/BlockDeletion.MAX_IDS_IN_TRANSACTION", 2),

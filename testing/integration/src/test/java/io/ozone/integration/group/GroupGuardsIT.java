@@ -15,6 +15,7 @@ import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.acl.AclText;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
+import io.ozone.om.OmServer;
 import io.ozone.om.home.Homes;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
@@ -85,9 +86,11 @@ final class GroupGuardsIT {
                                 {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": {"AWS": "ann"},
                                   "Action": "ozone:PutNativeAcl", "Resource": "arn:aws:s3:::bucket"}]}"""))
                         .build());
-        await().atMost(LONGEST_WAIT).until(() -> links("ben"));
 
         assertThat(links("ann")).isFalse();
+        assertThat(links("cid")).isTrue();
+        client.bucketAcl(V, B).remove(AclText.parseAll("world::a"));
+        assertThat(links("dan")).isFalse();
     }
 
     private boolean links(String user) {
@@ -102,7 +105,7 @@ final class GroupGuardsIT {
     }
 
     @Test
-    void anOldCopyOfAGroupAnswersNeitherClientsNorOtherGroups() throws IOException {
+    void anOldCopyOfAGroupAnswersNobodyAndCannotTakeOver() throws IOException {
         client.bucket(V, B).put("key", ByteString.EMPTY, PutOptions.DEFAULT);
         OmQuery.Builder lookup =
                 OmQuery.newBuilder().setRoute(client.omGroups().find(V, B).getRoute());
@@ -122,6 +125,7 @@ final class GroupGuardsIT {
         Files.move(state, directory.resolve("original"));
         Files.move(directory.resolve("copy"), state);
 
+        assertThatThrownBy(() -> OmServer.takeOver(second.settings())).hasMessageContaining("one of several OM groups");
         second.start();
 
         await().atMost(LONGEST_WAIT).until(() -> second.om().node().isRefused());

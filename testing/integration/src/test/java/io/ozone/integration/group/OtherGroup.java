@@ -50,6 +50,10 @@ public final class OtherGroup implements AutoCloseable {
                 .until(() -> client.omGroups().find(volume, bucket), found -> !found.hasMove());
     }
 
+    Settings settings() {
+        return settings;
+    }
+
     OmServer om() {
         return om;
     }
