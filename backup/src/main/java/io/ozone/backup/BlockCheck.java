@@ -6,6 +6,7 @@ import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
 import io.ozone.om.OmRestore;
+import io.ozone.om.home.Homes;
 import io.ozone.raft.state.OfflineReplica;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.backup.CheckProgress;
@@ -196,6 +197,9 @@ public final class BlockCheck {
             // RocksDB opens a directory that has lost its files as an empty store, in which every block is an orphan.
             if (!om.store().applied().equals(new Applied(taken.getTerm(), taken.getIndex()))) {
                 throw ErrorCode.CORRUPT.failure("%s is not the checkpoint that was fetched", files.store());
+            }
+            if (Homes.find(om.store().reader()).isPresent()) {
+                throw ErrorCode.NOT_IMPLEMENTED.failure("Checks of blocks are not implemented for several OM groups");
             }
             // Reading the rows takes long, so a refusal comes before it, and the proof is checked again after it.
             findDoubt(progress, om.epoch(), free);

@@ -1,6 +1,7 @@
 package io.ozone.om.command;
 
 import io.ozone.kv.Tx;
+import io.ozone.om.home.Homes;
 import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.state.FreedBlocks;
 import io.ozone.raft.state.Stamp;
@@ -15,6 +16,7 @@ final class FreeOrphans {
     private FreeOrphans() {}
 
     static OmReply apply(Tx tx, Stamp stamp, FreeOrphansCommand command) {
+        Homes.requireOneGroup(tx, "Checks of blocks");
         List<Block> blocks = command.getBlocksList().stream()
                 .filter(id -> !SharedBlocks.isHeld(tx, id))
                 .map(id -> Block.newBuilder().setId(id).setBcsid(1).build())

@@ -281,7 +281,7 @@ final class ContainerRoutes {
 
     private static Keys keys(NamespaceView view, Map<String, String> request) {
         List<NamespaceView.Holder> holders =
-                view.holders(ID.in(request), Parameter.AFTER.in(request), Parameter.LIMIT.in(request));
+                view.whole().holders(ID.in(request), Parameter.AFTER.in(request), Parameter.LIMIT.in(request));
         return new Keys(
                 view.inContainer(ID.in(request)).getCount(),
                 Api.lastKey(holders.stream().map(NamespaceView.Holder::position).toList()),
@@ -303,12 +303,13 @@ final class ContainerRoutes {
         }
         return namespace.read(view -> page(
                 view,
-                view.holdersOf(
-                        id,
-                        "",
-                        Integer.MAX_VALUE,
-                        block -> Segments.of(SharedBlocks.resolve(view.rows(), block))
-                                .anyMatch(lost::contains)),
+                view.whole()
+                        .holdersOf(
+                                id,
+                                "",
+                                Integer.MAX_VALUE,
+                                block -> Segments.of(SharedBlocks.resolve(view.rows(), block))
+                                        .anyMatch(lost::contains)),
                 request));
     }
 
@@ -316,11 +317,12 @@ final class ContainerRoutes {
         long localId = BLOCK.in(request);
         return page(
                 view,
-                view.holdersOf(
-                        ID.in(request),
-                        "",
-                        Integer.MAX_VALUE,
-                        block -> block.getId().getLocalId() == localId),
+                view.whole()
+                        .holdersOf(
+                                ID.in(request),
+                                "",
+                                Integer.MAX_VALUE,
+                                block -> block.getId().getLocalId() == localId),
                 request);
     }
 
@@ -378,7 +380,7 @@ final class ContainerRoutes {
     }
 
     private Optional<Long> keysIn(long container) {
-        return namespace.tryRead(view -> view.inContainer(container).getCount());
+        return namespace.tryRead(view -> view.whole().inContainer(container).getCount());
     }
 
     private static String name(Enum<?> value) {

@@ -95,7 +95,7 @@ public final class Problems {
         Set<Problem> known = Set.copyOf(ClusterProblems.of(view));
         List<Problem> found = new ArrayList<>(ClusterProblems.of(
                 view,
-                id -> isCurrent(now) ? namespace.tryRead(rows -> rows.inContainer(id)) : Optional.empty(),
+                id -> isCurrent(now) ? namespace.tryRead(rows -> rows.whole().inContainer(id)) : Optional.empty(),
                 status.overview()
                         .flatMap(overview -> history.forecast(Space.of(overview.getDatanodesList())))
                         .flatMap(CapacityHistory.Forecast::fullAtMillis)));

@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
+import io.ozone.om.home.Homes;
 import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.BucketLinks;
@@ -70,6 +71,15 @@ public final class NamespaceView {
             throw ErrorCode.NOT_READY.failure(
                     "Recon is counting the namespace: %,d rows so far", progress.getCountedRows());
         }
+    }
+
+    /** For an answer that must miss no key, because an operator may give up a container without keys. */
+    public NamespaceView whole() {
+        if (Homes.find(rows).isPresent()) {
+            throw ErrorCode.NOT_IMPLEMENTED.failure(
+                    "Recon knows only the keys of the root, and not of the other OM groups");
+        }
+        return this;
     }
 
     /** OM's rows as they are stored. */

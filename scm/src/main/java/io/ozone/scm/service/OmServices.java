@@ -185,8 +185,9 @@ public final class OmServices {
                 .toList();
         List<OmServiceRow> former =
                 Stream.concat(own.stream(), replaced.stream()).toList();
+        // A group has joined its family without keys, so it is no copy from before release 0.3.
         boolean unconfirmed = own.map(row -> row.getUnconfirmed() && !isPermitted(claim, row))
-                .orElse(!rows.isEmpty() && !claim.getEmpty());
+                .orElse(!rows.isEmpty() && !claim.getEmpty() && !claim.getInFamily());
         OmServiceRow.Builder next = OmServiceRow.newBuilder()
                 .setService(claim.getService())
                 .setEpoch(claim.getEpoch())

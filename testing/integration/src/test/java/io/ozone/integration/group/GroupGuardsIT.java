@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.ozone.backup.BlockCheck;
+import io.ozone.backup.ClusterCalls;
+import io.ozone.backup.Steps;
 import io.ozone.client.BucketOptions;
 import io.ozone.client.OmGroups;
 import io.ozone.client.OzoneClient;
@@ -15,8 +18,10 @@ import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.acl.AclText;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
+import io.ozone.harness.cluster.ReconClient;
 import io.ozone.om.OmServer;
 import io.ozone.om.home.Homes;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.GroupRowsRequest;
@@ -52,6 +57,7 @@ final class GroupGuardsIT {
         cluster = EmbeddedCluster.at(directory)
                 .ephemeralPorts()
                 .withoutS3()
+                .withRecon()
                 .datanodes(1)
                 .set("ozone.acl.enabled", "true")
                 .start();
@@ -136,6 +142,28 @@ final class GroupGuardsIT {
             assertThatThrownBy(() -> OmGroupsGrpc.newBlockingStub(channel).readGroupRows(rows.build()))
                     .hasMessageContaining("newer state");
         }
+    }
+
+    @Test
+    void noToolTakesTheKeysOfTheRootForAllKeys() {
+        client.bucket(V, B).put("key", ByteString.copyFromUtf8("content"), PutOptions.DEFAULT);
+        BlockCheck.Findings none = new BlockCheck.Findings() {
+            @Override
+            public void unreadable(String name, BlockId block) {}
+
+            @Override
+            public void orphaned(BlockId block) {}
+        };
+        try (ClusterCalls calls = new ClusterCalls(cluster.clientSettings())) {
+            BlockCheck check = new BlockCheck(cluster.clientSettings(), calls, Steps.QUIET, none);
+            assertThatThrownBy(() -> check.run(Files.createDirectory(directory.resolve("check")), false))
+                    .hasMessageContaining("not implemented for several OM groups");
+        }
+        ReconClient recon = new ReconClient(cluster.address("recon.http"));
+        await().atMost(LONGEST_WAIT)
+                .untilAsserted(
+                        () -> assertThat(recon.send("/api/v1/containers/1/keys").body())
+                                .contains("other OM groups"));
     }
 
     private static void copy(Path from, Path to) throws IOException {
