@@ -273,7 +273,7 @@ class AccessKeySimulation {
             case INFO_VOLUME -> answer.getVolume().getOwner().isEmpty();
             case INFO_BUCKET ->
                 answer.getBucket().getOwner().isEmpty() && answer.getBucket().getAclsCount() == 0;
-            case SERVICE_LIST, GET_READ_ONLY, GET_SPACE, RENEW_LEASES, CHECK_WRITE -> true;
+            case SERVICE_LIST, GET_READ_ONLY, GET_SPACE, FIND_BUCKET, RENEW_LEASES, CHECK_WRITE -> true;
             default -> false;
         };
     }

@@ -173,7 +173,8 @@ final class RightsModel {
         }
         if (table == OmTables.VERSIONS) {
             String name = row.substring(0, row.indexOf('\0'));
-            boolean replacesMarker = old != null && ((Key) old).getDeleteMarker() && admitted.mayStore(name);
+            boolean replacesMarker =
+                    old != null && ((Key) old).getDeleteMarker() && (admitted.mayStore(name) || hasOwnWrite(name));
             return has(Right.DELETE, name) || has(Right.WRITE, name) || replacesMarker;
         }
         if (table == OmTables.OPEN_KEYS) {
@@ -220,13 +221,16 @@ final class RightsModel {
                 && rows(OmTables.BUCKETS).keySet().stream().anyMatch(bucket -> has(Right.WRITE, bucket));
     }
 
-    private boolean mayAdd(String name, Key key, RightsModel admitted) {
-        boolean ownWrite = rows(OmTables.OPEN_KEYS).entrySet().stream()
+    private boolean hasOwnWrite(String name) {
+        return rows(OmTables.OPEN_KEYS).entrySet().stream()
                 .anyMatch(open -> open.getKey().startsWith(name)
                         && (open.getValue().getOwner().equals(user)
                                 || has(
                                         Right.WRITE,
                                         open.getKey().substring(0, open.getKey().lastIndexOf('/')))));
+    }
+
+    private boolean mayAdd(String name, Key key, RightsModel admitted) {
         boolean uncovered = isVersion(name, key);
         // A renamed directory brings its content into the empty one that it replaces.
         boolean brought = isTree(name)
@@ -236,7 +240,7 @@ final class RightsModel {
                                 && rows(OmTables.KEYS).get(above).getChildren() == 0
                                 && has(Right.DELETE, above));
         return isPlain(key, null)
-                && (ownWrite || admitted.mayStore(name) || uncovered && has(Right.DELETE, name) || brought);
+                && (hasOwnWrite(name) || admitted.mayStore(name) || uncovered && has(Right.DELETE, name) || brought);
     }
 
     private boolean isVersion(String name, Key key) {

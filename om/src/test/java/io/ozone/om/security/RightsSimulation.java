@@ -250,7 +250,7 @@ class RightsSimulation {
             case CHECK_FILE ->
                 rows.has(Right.WRITE, in + query.getCheckFile().getPath())
                         || rows.hasWhere(Right.CREATE, in + query.getCheckFile().getPath());
-            case LIST_VOLUMES, SERVICE_LIST, GET_READ_ONLY, GET_SPACE, RENEW_LEASES, CHECK_WRITE -> true;
+            case LIST_VOLUMES, SERVICE_LIST, GET_READ_ONLY, GET_SPACE, FIND_BUCKET, RENEW_LEASES, CHECK_WRITE -> true;
             default -> false;
         };
     }

@@ -32,9 +32,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,14 +52,11 @@ final class GroupGuardsIT {
     private OtherGroup second;
     private OzoneClient client;
 
-    @BeforeEach
-    void start() {
-        cluster = EmbeddedCluster.at(directory)
-                .ephemeralPorts()
-                .withoutS3()
-                .withRecon()
-                .datanodes(1)
-                .set("ozone.acl.enabled", "true")
+    private void start(UnaryOperator<EmbeddedCluster.Builder> more) {
+        cluster = more.apply(EmbeddedCluster.at(directory)
+                        .ephemeralPorts()
+                        .withoutS3()
+                        .datanodes(1))
                 .start();
         cluster.awaitWritable(LONGEST_WAIT);
         client = cluster.client();
@@ -78,6 +75,7 @@ final class GroupGuardsIT {
 
     @Test
     void theRootJudgesALinkByThePolicyOfItsBucketInAnotherGroup() {
+        start(builder -> builder.set("ozone.acl.enabled", "true"));
         client.createVolume("s3v", VolumeOptions.DEFAULT);
         client.volumeAcl("s3v").add(AclText.parseAll("world::a"));
         client.volumeAcl(V).add(AclText.parseAll("world::r"));
@@ -112,6 +110,7 @@ final class GroupGuardsIT {
 
     @Test
     void anOldCopyOfAGroupAnswersNobodyAndCannotTakeOver() throws IOException {
+        start(UnaryOperator.identity());
         client.bucket(V, B).put("key", ByteString.EMPTY, PutOptions.DEFAULT);
         OmQuery.Builder lookup =
                 OmQuery.newBuilder().setRoute(client.omGroups().find(V, B).getRoute());
@@ -146,6 +145,7 @@ final class GroupGuardsIT {
 
     @Test
     void noToolTakesTheKeysOfTheRootForAllKeys() {
+        start(EmbeddedCluster.Builder::withRecon);
         client.bucket(V, B).put("key", ByteString.copyFromUtf8("content"), PutOptions.DEFAULT);
         BlockCheck.Findings none = new BlockCheck.Findings() {
             @Override
