@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds the root's volumes, links, identities and tokens to the rows of another group. They are fetched when a call
  * needs them, and kept while the root confirms their revision. So a call sees the rows of one moment, which is at most
- * two seconds ago, and the root's load does not follow the number of calls. Thread-safe.
+ * two seconds before its start, and the root's load does not follow the number of calls. Thread-safe.
  */
 public final class RootRows {
     private static final long LONGEST_NANOS = Homes.ROWS_KEPT.toNanos();
@@ -68,18 +68,17 @@ public final class RootRows {
         return new JoinedSnapshot(own, new Joined(own, latest));
     }
 
-    private List<StoredRow> find(Revision revision, Table<?, ?> table, String key, boolean isPrefix) {
+    private List<StoredRow> find(Revision revision, long age, Table<?, ?> table, String key, boolean isPrefix) {
         GroupRowsRequest wanted = GroupRowsRequest.newBuilder()
                 .setTable(table.name())
                 .setKey(key)
                 .setIsPrefix(isPrefix)
                 .build();
         List<StoredRow> rows = revision.answers.get(wanted);
-        long age = clock.nanos() - revision.askedNanos;
         if (rows == null || age >= LONGEST_NANOS) {
             throw new LookupPending("The root group has not answered yet", ask(rows == null ? wanted : REVISION));
         }
-        if (age >= CONFIRMED_AFTER_NANOS) {
+        if (clock.nanos() - latest.askedNanos >= CONFIRMED_AFTER_NANOS) {
             var _ = ask(REVISION);
         }
         return rows;
@@ -126,9 +125,13 @@ public final class RootRows {
         private final Reader own;
         private final Revision revision;
 
+        /** At the call's start. A long query would otherwise begin again and again. */
+        private final long age;
+
         Joined(Reader own, Revision revision) {
             this.own = own;
             this.revision = revision;
+            this.age = clock.nanos() - revision.askedNanos;
         }
 
         private boolean isRoot() {
@@ -146,7 +149,7 @@ public final class RootRows {
             if (found.isPresent() || !(BucketTables.isOfRoot(table) || OmTables.BUCKETS.equals(table)) || isRoot()) {
                 return found;
             }
-            return find(revision, table, (String) key, false).stream()
+            return find(revision, age, table, (String) key, false).stream()
                     .findFirst()
                     .flatMap(row -> StoredRows.valueOf(table, row));
         }
@@ -156,7 +159,7 @@ public final class RootRows {
             if (!BucketTables.isOfRoot(table) || isRoot()) {
                 return own.scan(table, prefix, startAfter);
             }
-            List<StoredRow> rows = find(revision, table, prefix == null ? "" : (String) prefix, true).stream()
+            List<StoredRow> rows = find(revision, age, table, prefix == null ? "" : (String) prefix, true).stream()
                     .filter(row -> startAfter == null || Rows.compare(row.getKey(), (String) startAfter) > 0)
                     .toList();
             return new ListCursor<>(table, rows);
