@@ -37,6 +37,7 @@ class MemoryStoreContractIT {
             "snapshots",
             "changeBucket",
             "requireLocal",
+            "settleSettings",
             "rename");
     /** The operations that a healthy cluster does not refuse to a gateway. */
     private static final Set<String> NEVER_REFUSED =
