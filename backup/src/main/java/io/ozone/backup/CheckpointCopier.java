@@ -9,10 +9,13 @@ import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.raft.CheckpointFile;
 import io.ozone.wire.raft.KeyFile;
 import io.ozone.wire.raft.NewCheckpoint;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Adds checkpoints of one group to the backup. */
 final class CheckpointCopier {
@@ -131,7 +134,18 @@ final class CheckpointCopier {
     }
 
     private Receipts usableReceipts(BackupStatus status, Archive.Listing listing) {
-        return allowsReceipts(status) ? Receipts.read(archive, listing) : Receipts.NONE;
+        Set<StoredFile> known = Set.copyOf(last.getFilesList());
+        Receipts left = allowsReceipts(status)
+                ? Receipts.read(archive, listing).only(file -> !known.contains(file))
+                : Receipts.NONE;
+        if (left.files().isEmpty()) {
+            return left;
+        }
+        // A destination that refuses deletions has receipts of all files that ever existed.
+        Set<Long> present = LiveCheckpoint.take(cluster, group).files().stream()
+                .map(CheckpointFile::getIdentity)
+                .collect(Collectors.toSet());
+        return left.only(file -> present.contains(file.getIdentity())).verified(archive);
     }
 
     private void noteStored(BackupStatus before, StoredFile file) {

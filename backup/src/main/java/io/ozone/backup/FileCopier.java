@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** One attempt to store the files of a checkpoint. Its {@link Receipts} let a later attempt skip the complete files. */
 final class FileCopier {
@@ -29,25 +28,19 @@ final class FileCopier {
     }
 
     /**
-     * Notes what need not be stored again. A receipt may be older or newer than the repair of a damaged piece, so its
-     * pieces are read first, and then take precedence.
+     * Notes what need not be stored again. Receipts take precedence, because their pieces have just been read.
      *
      * @param full use no piece of the last checkpoint
      * @return the listed receipts that are of no use
      */
     List<String> reuse(Archive.Listing listing, Manifest last, Receipts receipts, boolean full) {
         Set<String> usable = new HashSet<>(listing.pieces());
+        usable.removeAll(receipts.damagedPieces());
         if (full) {
             last.getFilesList().forEach(file -> file.getPiecesList().forEach(usable::remove));
         }
-        Set<Long> wanted =
-                checkpoint.files().stream().map(CheckpointFile::getIdentity).collect(Collectors.toSet());
-        Set<StoredFile> known = Set.copyOf(last.getFilesList());
-        Map<String, StoredFile> intact = receipts.verified(
-                archive,
-                file -> wanted.contains(file.getIdentity())
-                        && !known.contains(file)
-                        && usable.containsAll(file.getPiecesList()));
+        Map<String, StoredFile> intact =
+                receipts.only(file -> usable.containsAll(file.getPiecesList())).files();
         intact.values().forEach(file -> reuse(file, usable));
         last.getFilesList().forEach(file -> reuse(file, usable));
         return listing.receipts().stream()

@@ -1,8 +1,11 @@
 package io.ozone.backup;
 
+import com.google.common.collect.Maps;
 import io.ozone.wire.backup.StoredFile;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 
@@ -13,9 +16,10 @@ import java.util.function.Predicate;
  * has taken over. So an attempt never uses a piece only because it exists.
  *
  * @param files by the names of their receipts, without the receipts that are damaged or missing
+ * @param damagedPieces as far as they were read
  */
-record Receipts(Map<String, StoredFile> files) {
-    static final Receipts NONE = new Receipts(Map.of());
+record Receipts(Map<String, StoredFile> files, Set<String> damagedPieces) {
+    static final Receipts NONE = new Receipts(Map.of(), Set.of());
 
     static Receipts read(Archive archive, Archive.Listing listing) {
         Map<String, StoredFile> files = new ConcurrentSkipListMap<>();
@@ -23,19 +27,22 @@ record Receipts(Map<String, StoredFile> files) {
                 listing.receipts(),
                 name -> Archive.unlessDamaged(() -> archive.readReceipt(name))
                         .ifPresent(file -> files.put(name, file)));
-        return new Receipts(files);
+        return new Receipts(files, Set.of());
     }
 
-    /** Reads the pieces, and returns the wanted files that have no damaged one. */
-    Map<String, StoredFile> verified(Archive archive, Predicate<StoredFile> wanted) {
-        Map<String, StoredFile> intact = new ConcurrentSkipListMap<>();
-        Parallel.forEach(List.copyOf(files.entrySet()), receipt -> {
-            if (wanted.test(receipt.getValue())
-                    && receipt.getValue().getPiecesList().stream().allMatch(piece -> isIntact(archive, piece))) {
-                intact.put(receipt.getKey(), receipt.getValue());
-            }
-        });
-        return intact;
+    Receipts only(Predicate<StoredFile> wanted) {
+        return new Receipts(Map.copyOf(Maps.filterValues(files, wanted::test)), damagedPieces);
+    }
+
+    /** Reads the pieces. */
+    Receipts verified(Archive archive) {
+        Set<String> damaged = ConcurrentHashMap.newKeySet();
+        Parallel.forEach(
+                List.copyOf(files.values()),
+                file -> file.getPiecesList().stream()
+                        .filter(piece -> !isIntact(archive, piece))
+                        .forEach(damaged::add));
+        return new Receipts(files, damaged);
     }
 
     private static boolean isIntact(Archive archive, String piece) {

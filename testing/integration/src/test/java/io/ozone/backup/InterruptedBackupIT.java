@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullUnmarked;
@@ -183,6 +184,28 @@ final class InterruptedBackupIT {
         backUp(full);
 
         assertThat(Verification.of(archive, Steps.QUIET).problems()).isEmpty();
+    }
+
+    /** OM drops a checkpoint that nobody reads for minutes. */
+    @Test
+    void theCheckpointIsTakenAfterTheReceiptsAreVerified() throws Exception {
+        // The first table files of a new store are compacted at once.
+        backUp(false);
+        backUpUntil(MANIFEST, true);
+        AtomicLong indexAtReading = new AtomicLong();
+        destination.fails = call -> {
+            if (call.startsWith("get om/pieces/") && !call.contains("receipt") && indexAtReading.compareAndSet(0, 1)) {
+                cluster.put("first");
+                indexAtReading.set(cluster.daemons.om().node().store().applied().index());
+            }
+            return false;
+        };
+
+        backUp(true);
+
+        assertThat(indexAtReading).hasValueGreaterThan(1);
+        assertThat(archive.histories(Group.OM).getLast().checkpoints().getLast().index())
+                .isGreaterThanOrEqualTo(indexAtReading.get());
     }
 
     @Test
