@@ -105,6 +105,7 @@ final class PromoteCommand extends RequestCommand {
     private void requireCopies(Mirrors mirrors, List<String> names) throws InterruptedException {
         MirrorRequest.Builder request = MirrorRequest.newBuilder().setKind(MirrorPass.Kind.COPY);
         ask(mirrors, names, request);
+        List<String> refusals = new ArrayList<>();
         for (String name : names) {
             Optional<MirrorState> refused;
             try {
@@ -117,14 +118,16 @@ final class PromoteCommand extends RequestCommand {
                 List<String> lines = new ArrayList<>(state.getLostSettingsList());
                 lines.replaceAll(setting -> "  " + setting);
                 lines.addAll(MirrorText.findings(state.getAnswered()));
-                throw ErrorCode.INVALID_STATE.failure(
-                        "Nothing was promoted, because %s has not copied these:%n%s%nCorrect them, or promote %s with"
-                                + " --accept-losses %s",
-                        name,
-                        MirrorText.printable(lines),
-                        Selection.isOfAllBuckets(name) ? "all" : "that bucket",
-                        Losses.code(state.getAnswered(), state.getLostSettingsList()));
+                refusals.add("%s has not copied these:%n%s%nCorrect them, or promote %s with --accept-losses %s"
+                        .formatted(
+                                name,
+                                MirrorText.printable(lines),
+                                Selection.isOfAllBuckets(name) ? "all" : "that bucket",
+                                Losses.code(state.getAnswered(), state.getLostSettingsList())));
             }
+        }
+        if (!refusals.isEmpty()) {
+            throw ErrorCode.INVALID_STATE.failure("Nothing was promoted, because %s", String.join("\n\n", refusals));
         }
     }
 

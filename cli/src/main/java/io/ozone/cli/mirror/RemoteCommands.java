@@ -75,7 +75,8 @@ final class RemoteCommands {
         /** The file may also have a private key, which must not leave it. */
         private static String readCertificates(Path file) throws IOException {
             try {
-                List<X509Certificate> found = Pem.parse(TextFile.read(file)).certificates();
+                String withoutKeys = TextFile.read(file).replace("PRIVATE KEY-----", "-----");
+                List<X509Certificate> found = Pem.parse(withoutKeys).certificates();
                 if (found.isEmpty()) {
                     throw ErrorCode.INVALID_ARGUMENT.failure("%s has no certificate in PEM", file);
                 }

@@ -71,6 +71,15 @@ record IdentitySync(
                 change(marking(unit, createdMillis, ""));
             }
         }
+        for (String unit : findGone(wanted, local)) {
+            // Marks outlast their units, so one from an earlier switch may stand beside a unit that never travelled.
+            boolean isLater = Stream.of(local, wanted)
+                    .flatMap(site -> site.markOf(unit).stream())
+                    .allMatch(mark -> mark.getCreatedMillis() < local.createdMillisOf(unit));
+            if (isLater) {
+                change(ChangeIdentitiesCommand.newBuilder().addRemovedIdentities(FollowedNames.mark(unit)));
+            }
+        }
     }
 
     /**

@@ -115,11 +115,17 @@ public final class SiteJob {
 
     /** A request for a copy gets the losses that a promotion would have. */
     private void runLastRound() throws InterruptedException {
-        if (!beginRound(Kind.LAST).getFrozen()) {
-            lease.change(state -> state.addLostSettings(
-                    "later writes: the source still takes them. 'ozone mirror create --reverse' there stops them"));
+        boolean isFrozen = beginRound(Kind.LAST).getFrozen();
+        PassRun answer = lease.continuePass(finishRound(), (_, _) -> {});
+        if (!isFrozen) {
+            // Only the answer has it, because the next round replaces all else before the command may have looked.
+            answer.addFinding(MirrorFinding.newBuilder()
+                    .setReason(
+                            "later writes: the source still takes them. 'ozone mirror create --reverse' there stops them")
+                    .build());
         }
-        MirrorPass last = finishRound().toBuilder().setRequest(lease.request()).build();
+        MirrorPass last =
+                answer.progress().toBuilder().setRequest(lease.request()).build();
         if (!lease.isAskedFor(Kind.LAST) || !lease.mayPromote(last)) {
             lease.change(state -> state.setAnswered(last));
             return;

@@ -14,6 +14,7 @@ import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.snapshot.MirrorNames;
 import io.ozone.common.time.VirtualClock;
 import io.ozone.om.FakeScm;
+import io.ozone.s3.mirror.Losses;
 import io.ozone.s3.mirror.MirrorLease;
 import io.ozone.s3.mirror.site.AllBucketsJob;
 import io.ozone.s3.mirror.site.SiteJob;
@@ -297,10 +298,17 @@ final class TwoSitesTest implements Site.Link {
         }
     }
 
-    @Test
-    void theRecordOfADeletionSparesALaterUserOfTheSameName() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRecordOfADeletionSparesALaterUserOfTheSameName(boolean hasSwitchedBefore) {
         createAnn(1);
         followAll(standby, false);
+        if (hasSwitchedBefore) {
+            failOver();
+            followAll(main, true);
+            main.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setForce(true));
+            followAll(standby, true);
+        }
         remove(main, USER);
         runJob(standby, ALL);
         createAnn(2);
@@ -362,6 +370,20 @@ final class TwoSitesTest implements Site.Link {
                 .extracting(MirrorFinding::getKey)
                 .containsExactly(Site.BUCKET);
         assertThat(state.getCopied().getBegunMillis()).isEqualTo(completeMillis);
+    }
+
+    @Test
+    void theAnswerOfARehearsalOutlastsTheNextRound() {
+        main.user.createBucket(Site.VOLUME, Site.BUCKET, BucketOptions.DEFAULT);
+        standby.follow(false);
+        runJob(standby, Site.BUCKET);
+        standby.request(Kind.COPY);
+        runJob(standby, Site.BUCKET);
+
+        MirrorState later = runJob(standby, Site.BUCKET);
+
+        assertThat(Losses.code(later.getAnswered(), later.getLostSettingsList()))
+                .isNotEmpty();
     }
 
     @Test
