@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.raft.CheckpointFile;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,8 +44,13 @@ final class FileCopier {
                 receipts.only(file -> usable.containsAll(file.getPiecesList())).files();
         intact.values().forEach(file -> reuse(file, usable));
         last.getFilesList().forEach(file -> reuse(file, usable));
+        // A receipt with a damaged piece stays until the manifest, so that a further attempt finds the damage too.
+        Set<String> damaged = receipts.only(
+                        file -> !Collections.disjoint(file.getPiecesList(), receipts.damagedPieces()))
+                .files()
+                .keySet();
         return listing.receipts().stream()
-                .filter(name -> !intact.containsKey(name))
+                .filter(name -> !intact.containsKey(name) && !damaged.contains(name))
                 .toList();
     }
 

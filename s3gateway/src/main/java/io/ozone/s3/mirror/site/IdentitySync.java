@@ -64,19 +64,19 @@ record IdentitySync(
         for (String unit : wanted.markedFrom(mirrors.cluster().getClusterId())) {
             long createdMillis = wanted.markOf(unit).orElseThrow().getCreatedMillis();
             // A mark without rows records a deletion. So a unit that a restore has lost gets no mark before its rows.
-            boolean isMeant = wanted.rowsOf(unit).isEmpty()
+            boolean isMeant = wanted.lacks(unit)
                     ? local.createdMillisOf(unit) <= createdMillis
                     : !local.rowsOf(unit).isEmpty();
             if (isMeant && local.markOf(unit).isEmpty()) {
                 change(marking(unit, createdMillis, ""));
             }
         }
-        for (String unit : findGone(wanted, local)) {
+        for (String unit : local.marked()) {
             // Marks outlast their units, so one from an earlier switch may stand beside a unit that never travelled.
             boolean isLater = Stream.of(local, wanted)
                     .flatMap(site -> site.markOf(unit).stream())
                     .allMatch(mark -> mark.getCreatedMillis() < local.createdMillisOf(unit));
-            if (isLater) {
+            if (isLater && wanted.lacks(unit)) {
                 change(ChangeIdentitiesCommand.newBuilder().addRemovedIdentities(FollowedNames.mark(unit)));
             }
         }
@@ -97,7 +97,7 @@ record IdentitySync(
         Map<String, Map<String, S3Secret>> changed = new LinkedHashMap<>();
         for (String unit : inOrder(wanted.units().keySet())) {
             if (local.isOwn(unit)) {
-                if (!local.isFirstAdministrator(unit)) {
+                if (!local.isFirstAdministrator(unit) && !wanted.lacks(unit)) {
                     addFinding(unit, "This cluster has its own of this name. Delete that to follow the source's");
                 }
             } else if (comparesSecrets || !isCurrent(unit, wanted, local)) {
@@ -237,7 +237,10 @@ record IdentitySync(
     private void copy(String unit, Map<String, S3Secret> secrets, IdentityUnits wanted, IdentityUnits local) {
         Map<String, IdentityRow> rows = wanted.rowsOf(unit);
         Map<String, IdentityRow> old = local.rowsOf(unit);
-        ChangeIdentitiesCommand.Builder change = marking(unit, wanted.createdMillisOf(unit), "");
+        long createdMillis = wanted.lacks(unit)
+                ? local.markOf(unit).map(IdentityRow::getCreatedMillis).orElse(0L)
+                : wanted.createdMillisOf(unit);
+        ChangeIdentitiesCommand.Builder change = marking(unit, createdMillis, "");
         // Someone may have created a unit of this name, or a key of its user, since the rows were read.
         change.addReadBuilder()
                 .setName(unit)
@@ -253,7 +256,7 @@ record IdentitySync(
         });
         change(change);
         secrets.forEach((name, secret) -> addKey(name, Objects.requireNonNull(rows.get(name)), secret));
-        change(marking(unit, wanted.createdMillisOf(unit), wanted.digestOf(unit)));
+        change(marking(unit, createdMillis, wanted.digestOf(unit)));
     }
 
     private static boolean isSame(S3Secret one, S3Secret other) {

@@ -67,6 +67,11 @@ record IdentityUnits(Map<String, Map<String, IdentityRow>> units, Map<String, Id
         return units.getOrDefault(unit, Map.of());
     }
 
+    /** A deleted role leaves a row. */
+    boolean lacks(String unit) {
+        return rowsOf(unit).keySet().stream().allMatch(row -> row.startsWith(IdentityNames.deletedRole("")));
+    }
+
     /** 0 = there is no such unit. */
     long createdMillisOf(String unit) {
         return rowsOf(unit).getOrDefault(unit, IdentityRow.getDefaultInstance()).getCreatedMillis();

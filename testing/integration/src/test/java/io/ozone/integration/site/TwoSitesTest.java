@@ -319,6 +319,30 @@ final class TwoSitesTest implements Site.Link {
         assertThat(find(main, USER)).isPresent();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRecordOfARolesDeletionEndsOnlyThatRole(boolean isLaterRole) {
+        String role = IdentityNames.role("reader");
+        IdentityRow.Builder row = IdentityRow.newBuilder().setCreatedMillis(1);
+        row.getRoleBuilder();
+        store(main, role, row);
+        followAll(standby, false);
+        remove(main, role);
+        store(main, IdentityNames.deletedRole("reader"), IdentityRow.newBuilder());
+        runJob(standby, ALL);
+        assertThat(find(standby, role)).isEmpty();
+        failOver();
+        if (!isLaterRole) {
+            restoreMain();
+        }
+        store(main, role, row.setCreatedMillis(isLaterRole ? 2 : 1));
+
+        MirrorState state = followAll(main, true);
+
+        assertThat(find(main, role).isPresent()).isEqualTo(isLaterRole);
+        assertThat(state.getCopied().getFindingsList()).isEmpty();
+    }
+
     @Test
     void aUserThatARestoredSiteHasNotGotBackIsNoDeletion() {
         main.user.setS3Secret("ann", "the-secret-of-ann", "");
