@@ -68,11 +68,16 @@ public final class Roles {
 
     /** Ends the role's sessions. @throws io.ozone.s3.error.S3Exception DeleteConflict while it has policies */
     public static void delete(Rows rows, String name) {
-        Grants.requireNone(Kind.ROLE, rows.get(Kind.ROLE, name));
+        IdentityRow role = rows.get(Kind.ROLE, name);
+        Grants.requireNone(Kind.ROLE, role);
         rows.remove(Kind.ROLE.row(name));
+        // By the time of its creation, another site tells this role from a later one of its name.
         rows.put(
                 IdentityNames.deletedRole(name),
-                IdentityRow.newBuilder().setName(name).build());
+                IdentityRow.newBuilder()
+                        .setName(name)
+                        .setCreatedMillis(role.getCreatedMillis())
+                        .build());
     }
 
     public static boolean isOrWas(Rows rows, String name) {

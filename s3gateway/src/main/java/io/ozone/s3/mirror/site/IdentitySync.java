@@ -64,9 +64,7 @@ record IdentitySync(
         for (String unit : wanted.markedFrom(mirrors.cluster().getClusterId())) {
             long createdMillis = wanted.markOf(unit).orElseThrow().getCreatedMillis();
             // A mark without rows records a deletion. So a unit that a restore has lost gets no mark before its rows.
-            boolean isMeant = wanted.lacks(unit)
-                    ? local.createdMillisOf(unit) <= createdMillis
-                    : !local.rowsOf(unit).isEmpty();
+            boolean isMeant = wanted.lacks(unit) ? local.createdMillisOf(unit) <= createdMillis : !local.lacks(unit);
             if (isMeant && local.markOf(unit).isEmpty()) {
                 change(marking(unit, createdMillis, ""));
             }
@@ -238,7 +236,10 @@ record IdentitySync(
         Map<String, IdentityRow> rows = wanted.rowsOf(unit);
         Map<String, IdentityRow> old = local.rowsOf(unit);
         long createdMillis = wanted.lacks(unit)
-                ? local.markOf(unit).map(IdentityRow::getCreatedMillis).orElse(0L)
+                ? Stream.concat(rows.values().stream(), local.markOf(unit).stream())
+                        .mapToLong(IdentityRow::getCreatedMillis)
+                        .max()
+                        .orElse(0)
                 : wanted.createdMillisOf(unit);
         ChangeIdentitiesCommand.Builder change = marking(unit, createdMillis, "");
         // Someone may have created a unit of this name, or a key of its user, since the rows were read.

@@ -323,13 +323,13 @@ final class TwoSitesTest implements Site.Link {
     @ValueSource(booleans = {false, true})
     void theRecordOfARolesDeletionEndsOnlyThatRole(boolean isLaterRole) {
         String role = IdentityNames.role("reader");
-        IdentityRow.Builder row = IdentityRow.newBuilder().setCreatedMillis(1);
+        IdentityRow.Builder row = IdentityRow.newBuilder();
         row.getRoleBuilder();
-        store(main, role, row);
+        store(
+                main,
+                IdentityNames.deletedRole("reader"),
+                IdentityRow.newBuilder().setCreatedMillis(1));
         followAll(standby, false);
-        remove(main, role);
-        store(main, IdentityNames.deletedRole("reader"), IdentityRow.newBuilder());
-        runJob(standby, ALL);
         assertThat(find(standby, role)).isEmpty();
         failOver();
         if (!isLaterRole) {
@@ -341,6 +341,35 @@ final class TwoSitesTest implements Site.Link {
 
         assertThat(find(main, role).isPresent()).isEqualTo(isLaterRole);
         assertThat(state.getCopied().getFindingsList()).isEmpty();
+    }
+
+    @Test
+    void theRecordOfAnEarlierRoleAtARestoredSiteIsNoDeletion() {
+        String role = IdentityNames.role("reader");
+        IdentityRow.Builder row = IdentityRow.newBuilder().setCreatedMillis(2);
+        row.getRoleBuilder();
+        store(main, role, row);
+        followAll(standby, false);
+        failOver();
+        restoreMain();
+        store(
+                main,
+                IdentityNames.deletedRole("reader"),
+                IdentityRow.newBuilder().setCreatedMillis(1));
+        link = request -> {
+            if (main.mirrors().find(ALL).filter(mirror -> !mirror.getWaiting()).isPresent()) {
+                throw ErrorCode.UNREACHABLE.failure("The link fails before the role is copied");
+            }
+            return request;
+        };
+        followAll(main, true);
+        link = UnaryOperator.identity();
+        assertThat(find(main, role)).isEmpty();
+        main.mirrors().change(ALL, ChangeMirrorCommand.newBuilder().setForce(true));
+
+        followAll(standby, true);
+
+        assertThat(find(standby, role)).isPresent();
     }
 
     @Test
