@@ -52,6 +52,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sequences between two sites that the simulation does not draw: identities, the list of buckets, and rights. */
@@ -320,17 +321,25 @@ final class TwoSitesTest implements Site.Link {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theRecordOfARolesDeletionEndsOnlyThatRole(boolean isLaterRole) {
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void theRecordOfARolesDeletionEndsOnlyThatRole(boolean wasFollowed, boolean isLaterRole) {
         String role = IdentityNames.role("reader");
         IdentityRow.Builder row = IdentityRow.newBuilder();
         row.getRoleBuilder();
-        store(
-                main,
-                IdentityNames.deletedRole("reader"),
-                IdentityRow.newBuilder().setCreatedMillis(1));
-        followAll(standby, false);
-        assertThat(find(standby, role)).isEmpty();
+        String record = IdentityNames.deletedRole("reader");
+        if (wasFollowed) {
+            store(main, role, row.setCreatedMillis(1));
+            followAll(standby, false);
+            assertThat(find(standby, role)).isPresent();
+            remove(main, role);
+            // Release 0.3 records no time, so only the mark has it.
+            store(main, record, IdentityRow.newBuilder());
+            runJob(standby, ALL);
+            assertThat(find(standby, role)).isEmpty();
+        } else {
+            store(main, record, IdentityRow.newBuilder().setCreatedMillis(1));
+            followAll(standby, false);
+        }
         failOver();
         if (!isLaterRole) {
             restoreMain();
