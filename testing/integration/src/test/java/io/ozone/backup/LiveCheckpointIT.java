@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Settings;
 import io.ozone.harness.network.LoopbackNetwork;
 import io.ozone.om.OmServer;
@@ -69,10 +70,17 @@ final class LiveCheckpointIT {
                     .orElseThrow();
             ByteString before = checkpoint.read(file, 0);
 
-            int leader = oms.get(0).isLeader() ? 0 : 1;
-            RaftNode<?, ?> next = oms.get(1 - leader).node();
-            oms.get(leader).node().transferLeadership(next.self().id());
-            await().atMost(BackedUpCluster.TIMEOUT).until(next::isLeader);
+            // An election of its own may come first, so the leader is looked up for each attempt.
+            int taker = checkpoint.member().authority().startsWith(hosts.get(0) + ":") ? 0 : 1;
+            RaftNode<?, ?> next = oms.get(1 - taker).node();
+            await().atMost(BackedUpCluster.TIMEOUT)
+                    .ignoreExceptionsInstanceOf(OzoneException.class)
+                    .until(() -> {
+                        if (!next.isLeader()) {
+                            oms.get(taker).node().transferLeadership(next.self().id());
+                        }
+                        return next.isLeader();
+                    });
             calls.status();
 
             assertThat(checkpoint.read(file, 0)).isEqualTo(before);
