@@ -116,7 +116,8 @@ public final class ClientSettings {
             "ozone.client.datastream.min.packet.size",
             "1MB",
             "The client sends the first 16 MB of a large key in chunks of this size, unless it knows that the key has"
-                    + " 32 MB or more. While memory is short, the client also uses this size for later chunks.");
+                    + " 32 MB or more, or writes a part of an upload. While memory is short, the client also uses"
+                    + " this size for later chunks.");
     public static final Setting<Long> WRITE_WINDOW = Setting.size(
             "ozone.client.stream.buffer.flush.size",
             "16MB",

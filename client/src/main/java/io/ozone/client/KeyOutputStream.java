@@ -449,12 +449,18 @@ public final class KeyOutputStream extends OutputStream {
         long chunk;
         if (rest > 0 && rest <= options.chunkSize()) {
             chunk = rest;
-        } else if ((length >= LONG_KEY || session.expectedLength() >= 2 * LONG_KEY) && memory.isPlentiful()) {
+        } else if (isOfLongKey() && (length == 0 || memory.isPlentiful())) {
+            // The first buffer grows only as far as the memory allows.
             chunk = options.chunkSize();
         } else {
             chunk = options.streamChunkSize();
         }
         return (int) Math.min(chunk, longestChunk(session, options));
+    }
+
+    /** The parts of an upload are written side by side, so the datanodes are busy without an early chunk. */
+    private boolean isOfLongKey() {
+        return length >= LONG_KEY || session.expectedLength() >= 2 * LONG_KEY || session.isPart();
     }
 
     /** Takes the buffer away from writers; null when there is none. */

@@ -172,6 +172,10 @@ final class KeySession implements BlockSupply {
         growing = BlockId.getDefaultInstance();
     }
 
+    boolean isPart() {
+        return !creation.getUploadId().isEmpty();
+    }
+
     boolean hasLease() {
         return creation.getFile().getLease() != 0;
     }

@@ -148,6 +148,24 @@ class KeyWriteTest {
     }
 
     @Test
+    void aPartIsSentInFullChunks() throws IOException {
+        try (FakeCluster cluster = new FakeCluster()) {
+            List<Integer> lengths = new CopyOnWriteArrayList<>();
+            cluster.om.allocateOnlyFrom(cluster.first);
+            cluster.first.suffer(
+                    (request, applied) -> lengths.add(request.getData().size()));
+            String upload =
+                    cluster.bucket.createUpload("k", UploadOptions.DEFAULT).id();
+
+            try (KeyOutputStream part = cluster.bucket.putPart("k", upload, 1, 8 * MB)) {
+                part.write(new byte[8 * MB]);
+            }
+
+            assertThat(lengths).containsOnly(4 * MB);
+        }
+    }
+
+    @Test
     void aWholeChunkOfKnownLengthIsOneCall() {
         try (FakeCluster cluster = new FakeCluster()) {
             byte[] data = FakeCluster.bytes(4 * MB, 3);

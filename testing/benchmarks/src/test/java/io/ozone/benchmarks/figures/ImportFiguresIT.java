@@ -232,7 +232,8 @@ final class ImportFiguresIT {
         command.getCreateBuilder().setOwner(KEY.accessKeyId());
         mirrors.create(copy, command);
         MirrorState done = await().atMost(LONGEST_COPY)
-                .pollInterval(Duration.ofMillis(50))
+                // More frequent calls would take CPU time from the mirror alone.
+                .pollInterval(Duration.ofMillis(250))
                 .pollInSameThread()
                 .until(() -> mirrors.find(copy).orElseThrow().getState(), state -> {
                     observer.accept(state);
