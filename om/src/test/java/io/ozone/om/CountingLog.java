@@ -31,6 +31,8 @@ final class CountingLog extends HeldLog implements AppliedStore {
     /** Scans fail to decode the row of this name. */
     String damagedRow = "";
 
+    ErrorCode damage = ErrorCode.CORRUPT;
+
     private final AppliedStore store;
 
     CountingLog(Replica replica) {
@@ -125,7 +127,7 @@ final class CountingLog extends HeldLog implements AppliedStore {
                 @Override
                 public V value() {
                     if (damagedRow.equals(found.key())) {
-                        throw ErrorCode.CORRUPT.failure("damaged row");
+                        throw damage.failure("damaged row");
                     }
                     count(table);
                     return found.value();

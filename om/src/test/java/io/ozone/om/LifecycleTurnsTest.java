@@ -151,6 +151,17 @@ class LifecycleTurnsTest implements Clock {
         assertThat(om.rows(OmTables.KEYS)).isEmpty();
     }
 
+    @Test
+    void aBucketThatTheDiskCannotReadStopsNoOtherBucket() {
+        List.of("aaa", "bbb", "ccc").forEach(bucket -> bucket(bucket, 2));
+        log.damagedRow = "/vol1/bbb/k1000";
+        log.damage = ErrorCode.IO_ERROR;
+
+        assertThatThrownBy(this::run).hasMessageContaining("damaged row");
+
+        assertThat(om.rows(OmTables.KEYS)).containsExactly("/vol1/bbb/k1000", "/vol1/bbb/k1001");
+    }
+
     private void bucket(String name, int keys) {
         om.must(Commands.of(Commands.bucket(V, name)));
         om.must(Commands.configure(

@@ -71,9 +71,10 @@ public final class TaskRuns {
         }
     }
 
-    /** Whether an early repetition would fail in the same way. */
+    /** Whether an early repetition would fail in the same way. No other member can help with an unreadable file. */
     static boolean isLasting(OzoneException failure) {
-        return failure.code().retry() == ErrorCode.Retry.NEVER && failure.code() != ErrorCode.OUTCOME_UNKNOWN;
+        return failure.code() == ErrorCode.IO_ERROR
+                || (failure.code().retry() == ErrorCode.Retry.NEVER && failure.code() != ErrorCode.OUTCOME_UNKNOWN);
     }
 
     private void complete() throws InterruptedException {
