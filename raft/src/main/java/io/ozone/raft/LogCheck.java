@@ -37,11 +37,11 @@ final class LogCheck {
                 purge(covered.subList(0, i + 1), "the entries after " + files.get(i) + " are missing");
             }
         }
-        RaftLogFiles.Found found = RaftLogFiles.check(directory, store.index());
+        RaftLogFiles.Found found = RaftLogFiles.check(directory, store.index(), store.term());
         while (found.damage().map(damage -> covered.contains(damage.file())).orElse(false)) {
             RaftLogFiles.Damage damage = found.damage().orElseThrow();
             purge(covered.subList(0, covered.indexOf(damage.file()) + 1), damage.toString());
-            found = RaftLogFiles.check(directory, store.index());
+            found = RaftLogFiles.check(directory, store.index(), store.term());
         }
         found.damage().ifPresent(damage -> {
             throw ErrorCode.CORRUPT.failure(

@@ -121,6 +121,16 @@ class LogCheckTest {
     }
 
     @Test
+    void aRestoredVoteIsBeyondTheTermOfTheStore() throws IOException {
+        kill();
+        Path vote = Files.writeString(file.resolveSibling("raft-meta"), "");
+
+        LogCheck.run(options, new Applied(2_000_000, 0));
+
+        assertThat(Files.readAllLines(vote)).contains("term=3000000");
+    }
+
+    @Test
     void everyFlippedBitIsRefusedAndTheFileIsLeftAlone() throws IOException {
         kill();
         byte[] whole = Files.readAllBytes(file);

@@ -68,9 +68,9 @@ public final class RaftLogFiles {
         }
     }
 
-    /** {@link #check(Path, long)} for a log of which every entry is needed. */
+    /** {@link #check(Path, long, long)} for a log of which every entry is needed. */
     public static Found check(Path group) throws IOException {
-        return check(group, -1);
+        return check(group, -1, 0);
     }
 
     /**
@@ -79,12 +79,13 @@ public final class RaftLogFiles {
      *
      * @param group the directory that Ratis keeps for a group; it need not exist
      * @param applied last entry whose effects are on stable storage elsewhere; -1 = none
+     * @param appliedTerm of that entry
      */
-    public static Found check(Path group, long applied) throws IOException {
+    public static Found check(Path group, long applied, long appliedTerm) throws IOException {
         OptionalLong synced = SyncedMark.read(group);
         long needed = synced.isPresent() && synced.getAsLong() > applied ? synced.getAsLong() : -1;
         List<Path> files = ofAny(group);
-        VoteFile.restore(group, files);
+        VoteFile.restore(group, files, appliedTerm);
         if (files.isEmpty() && needed >= 0) {
             return new Found(
                     OptionalLong.empty(), Optional.of(new Damage(group.resolve("current"), 0, applied + 1, true)));

@@ -31,8 +31,10 @@ public final class VoteFile {
     /**
      * Writes a file without content anew. The member may have voted in any term since its last entry, and must not vote
      * twice in one. So it goes on in a term that nobody has reached; the others take that over with one election.
+     *
+     * @param appliedTerm of the last applied entry, which a log no longer has after a snapshot
      */
-    static void restore(Path group, List<Path> log) throws IOException {
+    static void restore(Path group, List<Path> log, long appliedTerm) throws IOException {
         Path file = group.resolve("current").resolve(NAME);
         if (!Files.exists(file) || isWhole(file)) {
             return;
@@ -42,7 +44,7 @@ public final class VoteFile {
         for (int i = log.size() - 1; i >= 0 && last == 0; i--) {
             last = LogFile.read(log.get(i)).lastTerm();
         }
-        write(file.getParent(), last + FORGOTTEN_TERMS, "");
+        write(file.getParent(), Math.max(last, appliedTerm) + FORGOTTEN_TERMS, "");
         LOG.warn("{} had lost its content, as on a full disk; the member goes on in a new term", file);
     }
 
