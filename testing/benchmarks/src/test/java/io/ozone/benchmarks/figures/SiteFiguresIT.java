@@ -46,10 +46,15 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Timeout(value = 6, unit = TimeUnit.HOURS)
 final class SiteFiguresIT {
     private static final int KEYS = Integer.getInteger("figures.keys", 1_000_000);
+    private static final int OMS = Integer.getInteger("figures.oms", 3);
     private static final Duration PHASE = Duration.ofSeconds(Integer.getInteger("figures.seconds", 60));
     private static final Duration GOAL = Duration.ofSeconds(30);
     private static final Duration LONGEST_WAIT = Duration.ofHours(1);
     private static final int CHANGES_PER_SECOND = 100;
+
+    /** Enough to keep the pace while a write takes half a second. */
+    private static final int WRITERS = CHANGES_PER_SECOND / 2;
+
     private static final String SECRET = "secret-of-the-second-site";
     private static final byte[] SMALL = Content.of(0, 4096);
 
@@ -69,7 +74,7 @@ final class SiteFiguresIT {
             OzoneBucket bucket = fill(source);
             follow(main, standby, link);
             RateLimiter pace = RateLimiter.create(CHANGES_PER_SECOND);
-            try (Load changes = Load.of(8, number -> {
+            try (Load changes = Load.of(WRITERS, number -> {
                 pace.acquire();
                 bucket.put(
                         EmptyKeys.name(ThreadLocalRandom.current().nextInt(KEYS)),
@@ -92,7 +97,7 @@ final class SiteFiguresIT {
 
     private ProcessCluster start(String name, int gateways) {
         return ProcessCluster.in(directory.resolve(name))
-                .shape(new Shape(3, 1, 1, gateways))
+                .shape(new Shape(OMS, 1, 1, gateways))
                 .jvm(JavaCommand.production())
                 .defaultTiming()
                 .with("ozone.server.default.replication", "1")
