@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntConsumer;
 
 /**
@@ -28,10 +29,24 @@ import java.util.function.IntConsumer;
  * its row says how they divide into parts.
  *
  * @param pieceBytes a longer version is copied in an upload that outlasts failures, in pieces of at least this length
+ * @param fetched whole versions that were read in advance
  */
-record RowCopy(SiteSource source, long snapshot, SiteTarget target, DataKeys keys, IntConsumer pace, long pieceBytes) {
+record RowCopy(
+        SiteSource source,
+        long snapshot,
+        SiteTarget target,
+        DataKeys keys,
+        IntConsumer pace,
+        long pieceBytes,
+        Map<PortableRow, SiteReply> fetched) {
     private static final int SMALL_BYTES = 1 << 20;
     private static final int MOST_PIECES = 10_000;
+
+    RowCopy fetching(List<PortableRow> versions) {
+        pace.accept((int)
+                versions.stream().mapToLong(one -> one.getRow().getLength()).sum());
+        return new RowCopy(source, snapshot, target, keys, pace, pieceBytes, source.readAll(snapshot, versions));
+    }
 
     void copy(PortableRow version) throws IOException {
         Key row = version.getRow();
@@ -44,7 +59,7 @@ record RowCopy(SiteSource source, long snapshot, SiteTarget target, DataKeys key
             write(target.keysFor(withLocalKey(version)).put(version.getName(), options), version, 0, row.getLength());
         } else {
             SiteReply whole = row.getLength() > 0 || DataKeys.travels(row.getEncryption())
-                    ? read(version, 0, (int) row.getLength())
+                    ? Objects.requireNonNullElseGet(fetched.get(version), () -> read(version, 0, (int) row.getLength()))
                     : SiteReply.getDefaultInstance();
             target.keysFor(withLocalKey(row, whole)).put(version.getName(), whole.getData(), PutOptions.DEFAULT);
         }

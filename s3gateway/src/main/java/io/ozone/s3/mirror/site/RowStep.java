@@ -51,6 +51,16 @@ interface RowStep {
         return false;
     }
 
+    /** Whether the name takes so little time that it should share a thread and a request with others. */
+    default boolean isSmall(Name name) {
+        return false;
+    }
+
+    /** Returns the step for these small names. */
+    default RowStep prepare(List<Name> names) {
+        return this;
+    }
+
     /**
      * An exception stops the pass, which later continues before this name.
      *

@@ -1,5 +1,6 @@
 package io.ozone.s3.mirror.site;
 
+import com.google.common.base.Utf8;
 import io.ozone.client.DeleteOptions;
 import io.ozone.client.VersionName;
 import io.ozone.common.error.ErrorCode;
@@ -14,10 +15,12 @@ import io.ozone.wire.om.MirrorPass;
 import io.ozone.wire.om.PortableRow;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -29,6 +32,11 @@ import java.util.function.Predicate;
  */
 record RowSync(SiteTarget target, RowCopy copies, boolean hasDirectories, Predicate<String> wasEqual, Clock clock)
         implements RowStep {
+    /** The names of a request are in its URL, which proxies limit to 8 KB. */
+    private static final int SHORT_NAME_BYTES = 256;
+
+    private static final int FEW_VERSIONS = 20;
+
     /** These are about one version. Any other failure would also meet the next keys. */
     private static final Set<ErrorCode> OF_VERSION = Set.of(
             ErrorCode.INVALID_KEY_NAME,
@@ -45,6 +53,34 @@ record RowSync(SiteTarget target, RowCopy copies, boolean hasDirectories, Predic
     @Override
     public boolean isDirectory(Name name) {
         return hasDirectories && name.name().endsWith("/");
+    }
+
+    @Override
+    public boolean isSmall(Name name) {
+        return !name.source().isEmpty()
+                && name.versions() <= FEW_VERSIONS
+                && name.bytes() <= SiteService.SHORT_READ_BYTES
+                && Utf8.encodedLength(name.name()) <= SHORT_NAME_BYTES;
+    }
+
+    /** Reads the newest versions that the mirror lacks. */
+    @Override
+    public RowStep prepare(List<Name> names) {
+        Map<String, Name> listed = new HashMap<>();
+        List<PortableRow> missing = new ArrayList<>();
+        for (Name name : names) {
+            List<PortableRow> local = name.local().orElseGet(() -> target.find(name.name()));
+            listed.put(name.name(), new Name(name.name(), name.source(), Optional.of(local)));
+            name.source().reversed().stream()
+                    .limit(1)
+                    .filter(newest -> newest.getRow().getLength() > 0)
+                    .filter(newest -> local.stream().map(RowSync::content).noneMatch(content(newest)::equals))
+                    .forEach(missing::add);
+        }
+        RowSync sync = missing.size() < 2
+                ? this
+                : new RowSync(target, copies.fetching(missing), hasDirectories, wasEqual, clock);
+        return (name, counts) -> sync.run(listed.getOrDefault(name.name(), name), counts);
     }
 
     /** Releases before 0.3 could store bytes in the row of a directory. */

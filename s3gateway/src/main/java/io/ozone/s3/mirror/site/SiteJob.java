@@ -23,6 +23,7 @@ import io.ozone.wire.om.SiteRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -338,6 +339,6 @@ public final class SiteJob {
 
     private RowCopy copies(long snapshot) {
         IntConsumer pace = lease.pace().andThen(bytes -> rights.compareIfDue());
-        return new RowCopy(source, snapshot, target, means.keys(), pace, means.pieceBytes());
+        return new RowCopy(source, snapshot, target, means.keys(), pace, means.pieceBytes(), Map.of());
     }
 }

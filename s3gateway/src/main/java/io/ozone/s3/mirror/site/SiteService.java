@@ -12,17 +12,20 @@ import io.ozone.client.ReadRange;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.snapshot.MirrorNames;
+import io.ozone.common.time.Clock;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.wire.om.Mirror;
 import io.ozone.wire.om.MirrorWrite;
 import io.ozone.wire.om.Remote;
 import io.ozone.wire.om.Services;
 import io.ozone.wire.om.SiteRead;
+import io.ozone.wire.om.SiteReplies;
 import io.ozone.wire.om.SiteReply;
 import io.ozone.wire.om.SiteRequest;
 import io.ozone.wire.om.SiteState;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -33,6 +36,9 @@ import java.util.List;
  */
 public record SiteService(OzoneClient gateway, String s3Volume, DataKeys keys) {
     static final int MOST_READ_BYTES = 4 << 20;
+    static final int SHORT_READ_BYTES = 64 << 10;
+    static final int MOST_SHORT_READS = 8;
+    private static final Duration LONGEST_READS = Duration.ofSeconds(10);
 
     public SiteReply answer(SiteRequest request) {
         String volume = request.getVolume().isEmpty() ? s3Volume : request.getVolume();
@@ -45,6 +51,7 @@ public record SiteService(OzoneClient gateway, String s3Volume, DataKeys keys) {
                 case SETTINGS -> reply.setSettings(bucket.settings());
                 case ROWS -> reply.setRows(bucket.rows(request.getRows()));
                 case READ -> read(volume, request.getBucket(), request.getRead(), reply);
+                case READS -> reply.setReplies(readAll(request));
                 case BUCKETS_AFTER ->
                     reply.setBuckets(new BucketListing(gateway, s3Volume).after(request.getBucketsAfter()));
                 case STATE -> reply.setState(state());
@@ -84,6 +91,26 @@ public record SiteService(OzoneClient gateway, String s3Volume, DataKeys keys) {
                 .setHistory(cluster.getHistory())
                 .setClusterId(cluster.getClusterId())
                 .build();
+    }
+
+    private SiteReplies readAll(SiteRequest request) {
+        List<SiteRead> reads = request.getReads().getReadsList();
+        if (reads.size() > MOST_SHORT_READS || reads.stream().anyMatch(read -> read.getLength() > SHORT_READ_BYTES)) {
+            throw ErrorCode.INVALID_ARGUMENT.failure("A request has at most %d reads of 64 KB", MOST_SHORT_READS);
+        }
+        SiteReplies.Builder replies = SiteReplies.newBuilder();
+        long begunNanos = Clock.SYSTEM.nanos();
+        for (SiteRead read : reads) {
+            // The caller repeats these one by one. It would give the whole request up after a minute.
+            boolean isLate = Clock.SYSTEM.nanos() - begunNanos > LONGEST_READS.toNanos();
+            replies.addReplies(
+                    isLate
+                            ? SiteReply.newBuilder()
+                                    .setError(ErrorCode.TIMEOUT.name())
+                                    .build()
+                            : answer(request.toBuilder().setRead(read).build()));
+        }
+        return replies.build();
     }
 
     private void read(String volume, String bucket, SiteRead read, SiteReply.Builder reply) {

@@ -14,9 +14,13 @@ import io.ozone.wire.om.PortableRows;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.SiteBuckets;
 import io.ozone.wire.om.SiteRead;
+import io.ozone.wire.om.SiteReads;
 import io.ozone.wire.om.SiteReply;
 import io.ozone.wire.om.SiteRequest;
 import io.ozone.wire.om.SiteState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -78,20 +82,45 @@ record SiteSource(Function<SiteRequest, SiteReply> calls, String name) {
 
     /** @throws NotCopied when the source can't read this version */
     SiteReply read(long snapshot, PortableRow version, long offset, int length) {
-        SiteReply reply = call(SiteRequest.newBuilder()
-                .setRead(SiteRead.newBuilder()
-                        .setSnapshot(snapshot)
-                        .setKey(version.getName())
-                        .setVersionId(version.getRow().getVersionId())
-                        .setOffset(offset)
-                        .setLength(length)
-                        .setWithDataKey(offset + length == version.getRow().getLength())));
+        SiteReply reply = call(SiteRequest.newBuilder().setRead(readOf(snapshot, version, offset, length)));
         if (reply.getData().size() != length) {
             throw ErrorCode.IO_ERROR.failure(
                     "The source has sent %d bytes in place of %d",
                     reply.getData().size(), length);
         }
         return reply;
+    }
+
+    /** Reads whole versions in one request. The result lacks those that the source can't read. */
+    Map<PortableRow, SiteReply> readAll(long snapshot, List<PortableRow> versions) {
+        SiteReads.Builder reads = SiteReads.newBuilder();
+        versions.forEach(one ->
+                reads.addReads(readOf(snapshot, one, 0, (int) one.getRow().getLength())));
+        List<SiteReply> replies =
+                call(SiteRequest.newBuilder().setReads(reads)).getReplies().getRepliesList();
+        if (replies.size() != versions.size()) {
+            throw ErrorCode.IO_ERROR.failure("The source's reply does not fit the request");
+        }
+        Map<PortableRow, SiteReply> read = new HashMap<>();
+        for (int i = 0; i < replies.size(); i++) {
+            SiteReply reply = replies.get(i);
+            if (reply.getError().isEmpty()
+                    && reply.getData().size() == reads.getReads(i).getLength()) {
+                read.put(versions.get(i), reply);
+            }
+        }
+        return read;
+    }
+
+    private static SiteRead readOf(long snapshot, PortableRow version, long offset, int length) {
+        return SiteRead.newBuilder()
+                .setSnapshot(snapshot)
+                .setKey(version.getName())
+                .setVersionId(version.getRow().getVersionId())
+                .setOffset(offset)
+                .setLength(length)
+                .setWithDataKey(offset + length == version.getRow().getLength())
+                .build();
     }
 
     private SiteReply call(SiteRequest.Builder request) {

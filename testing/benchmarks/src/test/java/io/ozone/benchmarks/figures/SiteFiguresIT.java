@@ -141,9 +141,10 @@ final class SiteFiguresIT {
                 System.currentTimeMillis() - state().getCopied().getBegunMillis());
     }
 
-    /** The first verification runs meanwhile. */
+    /** The first verification may still run meanwhile. */
     private void measureLag(OzoneClient source) {
-        await().atMost(LONGEST_WAIT).until(() -> lag().compareTo(GOAL) < 0);
+        // No daemon has compiled the code for keys with data yet.
+        Figures.pass(PHASE.multipliedBy(2));
         List<Duration> lags = new ArrayList<>();
         long begun = System.nanoTime();
         long bytesBefore = source.bucketInfo("s3v", "bucket").usedBytes();

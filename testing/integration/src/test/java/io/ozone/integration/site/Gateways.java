@@ -132,6 +132,21 @@ final class Gateways implements Site.Link {
     }
 
     private SiteReply answer(SiteService service, SiteRequest request) {
+        if (request.hasReads()) {
+            SiteReply.Builder reply = service.answer(request).toBuilder();
+            for (int i = 0; i < reply.getReplies().getRepliesCount(); i++) {
+                String key = request.getReads().getReads(i).getKey();
+                readKeys.add(key);
+                if (unreadable.contains(key)) {
+                    reply.getRepliesBuilder()
+                            .getRepliesBuilder(i)
+                            .clear()
+                            .setError(ErrorCode.IO_ERROR.name())
+                            .setAboutVersion(true);
+                }
+            }
+            return reply.build();
+        }
         if (request.hasRead()) {
             readKeys.add(request.getRead().getKey());
             if (unreadable.contains(request.getRead().getKey())) {

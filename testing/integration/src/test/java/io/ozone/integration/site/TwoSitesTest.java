@@ -43,7 +43,9 @@ import io.ozone.wire.om.Versioning;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -466,6 +468,28 @@ final class TwoSitesTest implements Site.Link {
         assertThat(runJob(standby, ALL).getCopied().getFindingsList())
                 .extracting(MirrorFinding::getKey)
                 .containsExactly(Site.BUCKET);
+    }
+
+    @Test
+    void smallKeysShareTheirReadsAndAChangeOfTagsReadsNothing() {
+        main.user.createBucket(Site.VOLUME, Site.BUCKET, BucketOptions.DEFAULT);
+        List<String> keys = List.of("a", "b", "c");
+        keys.forEach(this::put);
+        standby.follow(false);
+        List<Integer> reads = new ArrayList<>();
+        link = request -> {
+            if (request.hasRead() || request.hasReads()) {
+                reads.add(request.getReads().getReadsCount());
+            }
+            return request;
+        };
+
+        runJob(standby, Site.BUCKET);
+        keys.forEach(key -> main.bucket().setTags(key, Map.of("color", "red")));
+        runJob(standby, Site.BUCKET);
+
+        assertThat(reads).containsExactly(keys.size());
+        assertThat(standby.bucket().head("c").tags()).containsEntry("color", "red");
     }
 
     private void put(String key) {
