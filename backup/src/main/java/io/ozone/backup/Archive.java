@@ -14,10 +14,12 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.token.SealingKeys;
+import io.ozone.om.home.Homes;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.Segment;
 import io.ozone.wire.backup.StoredFile;
+import io.ozone.wire.om.OmGroup;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
@@ -47,8 +49,11 @@ public final class Archive implements AutoCloseable {
     private static final Pattern RECEIPT = Pattern.compile("\\w+/pieces/receipt-\\d+");
 
     private final Destination destination;
-    private final SealingKeys keys = new SealingKeys();
+    private final SealingKeys keys;
     private final HashFunction names;
+
+    /** Of all names in the destination; empty for the root. */
+    private final String prefix;
 
     Archive(Destination destination, String key) {
         if (key.length() < SHORTEST_KEY || key.chars().distinct().count() < FEWEST_DIFFERENT) {
@@ -57,11 +62,30 @@ public final class Archive implements AutoCloseable {
                     SHORTEST_KEY);
         }
         this.destination = destination;
+        prefix = "";
+        keys = new SealingKeys();
         HashFunction derivation = Hashing.hmacSha256(key.getBytes(StandardCharsets.UTF_8));
         keys.replace(
                 derivation.hashString("backup content", StandardCharsets.UTF_8).asBytes());
         names = Hashing.hmacSha256(
                 derivation.hashString("backup names", StandardCharsets.UTF_8).asBytes());
+    }
+
+    private Archive(Archive root, String prefix) {
+        this.prefix = prefix;
+        destination = root.destination;
+        keys = root.keys;
+        names = root.names;
+    }
+
+    /** The files of an OM group. Only the root's include those of SCM, and only the root's archive is closed. */
+    public Archive ofGroup(String name) {
+        return new Archive(this, name.equals(Homes.ROOT) ? "" : "groups/" + name + "/");
+    }
+
+    /** The names of the OM groups besides the root. */
+    public static List<String> otherGroups(BackupInfo ofRoot) {
+        return ofRoot.getGroups().getOthersList().stream().map(OmGroup::getName).toList();
     }
 
     /** Opens the destination of the settings. */
@@ -92,7 +116,9 @@ public final class Archive implements AutoCloseable {
     record Listing(List<History> histories, Set<String> pieces, List<String> receipts) {}
 
     Listing list(Group group) {
-        List<String> all = destination.list(group.directory());
+        List<String> all = destination.list(prefix + group.directory()).stream()
+                .map(name -> name.substring(prefix.length()))
+                .toList();
         return new Listing(
                 History.of(group, all),
                 all.stream().filter(PIECE.asMatchPredicate()).collect(Collectors.toCollection(TreeSet::new)),
@@ -183,7 +209,8 @@ public final class Archive implements AutoCloseable {
     }
 
     /** @throws OzoneException CORRUPT when the file is missing or damaged */
-    ByteString readFile(String name) {
+    ByteString readFile(String file) {
+        String name = prefix + file;
         byte[] sealed = destination
                 .get(name)
                 .orElseThrow(() -> ErrorCode.CORRUPT.failure("The file %s of the backup is missing", name));
@@ -192,11 +219,11 @@ public final class Archive implements AutoCloseable {
     }
 
     void write(Object name, ByteString content) {
-        destination.put(name.toString(), keys.seal(name.toString(), content).toByteArray());
+        destination.put(prefix + name, keys.seal(prefix + name, content).toByteArray());
     }
 
     void delete(Object name) {
-        destination.delete(name.toString());
+        destination.delete(prefix + name);
     }
 
     /** A keyed hash, so that names tell nothing about the content. */
@@ -225,6 +252,6 @@ public final class Archive implements AutoCloseable {
 
     @Override
     public String toString() {
-        return destination.toString();
+        return prefix.isEmpty() ? destination.toString() : destination + "/" + prefix;
     }
 }

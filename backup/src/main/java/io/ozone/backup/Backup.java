@@ -1,54 +1,39 @@
 package io.ozone.backup;
 
-import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.OmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
-import io.ozone.om.OmSettings;
-import io.ozone.server.Metrics;
+import io.ozone.om.home.Homes;
 import io.ozone.server.OpenParts;
-import io.ozone.server.PeriodicTasks;
-import io.ozone.server.console.Ages;
-import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.om.BackupStatus;
-import io.ozone.wire.om.DeletionHold;
-import java.time.Duration;
-import java.util.EnumMap;
-import java.util.EnumSet;
+import io.ozone.wire.om.OmGroup;
+import io.ozone.wire.om.ReleaseHoldCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a backup of OM and SCM. The constructor wires its components in reading order.
- *
- * <p>Each log has its own thread, and so has the hold, so that copying a large checkpoint causes no gap.
+ * Writes a backup of SCM and of all OM groups. Each group has its own hold and threads, so one that is down delays no
+ * other.
  */
 public final class Backup implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
-    private static final int THREADS = 4;
-    private static final int INTERVALS_PER_RENEWAL = 10;
-    private static final int RENEWALS_PER_LEASE = 3;
-    private static final String CHECKPOINTS = "checkpoints";
+    private final Settings settings;
+    private final Archive archive;
+    private final Steps steps;
+    private final Clock clock;
+    private final Map<String, ServiceBackup> others = new ConcurrentHashMap<>();
 
-    private final OpenParts parts = new OpenParts();
-    private final Map<Group, LogCopier> logs = new EnumMap<>(Group.class);
-    private final Map<Group, CheckpointCopier> checkpoints = new EnumMap<>(Group.class);
-    private final Set<Group> toExpire = EnumSet.allOf(Group.class);
-    private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
-    private final Duration interval;
-    private final Duration checkpointInterval;
-    private final Hold hold;
-    private final Expiry expiry;
-    private final PeriodicTasks tasks;
+    /** Null while it starts. */
+    private volatile @Nullable ServiceBackup root;
+
+    private volatile boolean closed;
 
     /** Returns when this process has the backup's hold, and copies the logs. */
     public Backup(Settings settings, Archive archive, Steps steps) throws InterruptedException {
@@ -56,90 +41,54 @@ public final class Backup implements AutoCloseable {
     }
 
     Backup(Settings settings, Archive archive, Steps steps, Clock clock) throws InterruptedException {
-        settings.check(BackupSettings.ALL);
-        interval = settings.get(BackupSettings.INTERVAL);
-        checkpointInterval = settings.get(BackupSettings.CHECKPOINT_INTERVAL);
-        if (interval.isZero()) {
-            throw ErrorCode.CONFIGURATION.failure("%s must be longer than 0", BackupSettings.INTERVAL.name());
-        }
-        Duration renewal = interval.multipliedBy(INTERVALS_PER_RENEWAL);
-        try {
-            ClusterCalls cluster = parts.add(new ClusterCalls(settings));
-            Map<Group, List<History>> histories = new EnumMap<>(
-                    Map.of(Group.OM, archive.histories(Group.OM), Group.SCM, archive.histories(Group.SCM)));
-            Optional<BackupInfo> stored = histories.values().stream()
-                    .flatMap(ofGroup -> archive.findInfo(ofGroup).stream())
-                    .findFirst();
-            hold = new Hold(
-                    cluster,
-                    info(settings, archive, stored, cluster.status()),
-                    archive.toString(),
-                    settings.get(BackupSettings.OVERDUE_AFTER),
-                    renewal.multipliedBy(RENEWALS_PER_LEASE));
-            parts.add(hold::finish);
-            expiry = new Expiry(archive, hold);
-            tasks = parts.add(new PeriodicTasks("backup", THREADS, clock, parts.add(new Metrics())));
-            histories.forEach((group, ofGroup) -> {
-                LogCopier log = new LogCopier(group, cluster, archive, hold, clock, ofGroup);
-                logs.put(group, log);
-                checkpoints.put(group, new CheckpointCopier(group, cluster, archive, hold, log, steps));
-                repeat("log of " + group, interval, log::copy);
-            });
-            hold.acquire(steps);
-            repeat("hold", renewal, this::report);
-            checkpoints.values().forEach(CheckpointCopier::load);
-        } catch (RuntimeException | InterruptedException e) {
-            parts.close();
-            throw e;
+        this.settings = settings;
+        this.archive = archive;
+        this.steps = steps;
+        this.clock = clock;
+        ServiceBackup.Subject subject = new ServiceBackup.Subject(
+                Homes.ROOT,
+                settings.follow(OmEndpoints::namedOrLocal),
+                Optional.empty(),
+                () -> root == null ? 0 : earliestOfOthers(ServiceBackup::completeMillis),
+                this::sharedMillis);
+        root = new ServiceBackup(settings, subject, archive, steps, clock);
+    }
+
+    /** Deletes the holds of a stopped backup. The root's goes last, so that a failed command can be repeated. */
+    public static void release(Settings settings, String id) {
+        ReleaseHoldCommand command = ReleaseHoldCommand.newBuilder().setId(id).build();
+        try (ClusterCalls root = new ClusterCalls(settings)) {
+            BackupStatus status = root.statusOfRoot();
+            // The root refuses while a process writes the backup, which may have lost only another group's lease.
+            boolean isWritten = status.getHoldsList().stream()
+                    .anyMatch(hold -> hold.getId().equals(id) && hold.getWriterUntilMillis() > status.getTimeMillis());
+            for (OmGroup group :
+                    isWritten ? List.<OmGroup>of() : status.getGroups().getOthersList()) {
+                try (ClusterCalls other = new ClusterCalls(settings, group::getAddressesList)) {
+                    if (other.status().getHoldsList().stream()
+                            .anyMatch(hold -> hold.getId().equals(id))) {
+                        other.om(stub -> stub.releaseHold(command));
+                    }
+                }
+            }
+            root.om(stub -> stub.releaseHold(command));
         }
     }
 
-    private BackupInfo info(Settings settings, Archive archive, Optional<BackupInfo> stored, BackupStatus status) {
-        BackupInfo.Builder info = stored.map(BackupInfo::toBuilder)
-                .orElseGet(() -> BackupInfo.newBuilder()
-                        .setId(newId(archive, status))
-                        .setClusterId(status.getClusterId())
-                        .setOmService(status.getService()));
-        Hold.requireSameService(info.build(), status);
-        if (stored.isEmpty() || settings.isSet(BackupSettings.KEEP)) {
-            info.setKeepMillis(settings.get(BackupSettings.KEEP).toMillis());
-        }
-        if (info.getKeepMillis() + checkpointInterval.toMillis() > status.getLongestHoldMillis()) {
-            throw ErrorCode.CONFIGURATION.failure(
-                    "To keep %s, a backup needs deleted blocks for %s more, but OM holds them for at most %s. Keep less, or raise %s",
-                    Ages.of(Duration.ofMillis(info.getKeepMillis())),
-                    Ages.of(checkpointInterval),
-                    Ages.of(Duration.ofMillis(status.getLongestHoldMillis())),
-                    OmSettings.LONGEST_HOLD.name());
-        }
-        return info.setLongestHoldMillis(status.getLongestHoldMillis()).build();
-    }
-
-    /**
-     * The same after a crash before the first checkpoint, which would otherwise leave a second hold. But never that of
-     * a backup that was moved away from this place.
-     */
-    private static String newId(Archive archive, BackupStatus status) {
-        Set<String> taken = status.getHoldsList().stream()
-                .filter(hold -> hold.getBackedUpMillis() > 0)
-                .map(DeletionHold::getId)
-                .collect(Collectors.toSet());
-        return IntStream.iterate(0, number -> number + 1)
-                .mapToObj(number -> archive.hash(ByteString.copyFromUtf8(status.getClusterId() + archive + number))
-                        .substring(0, 12))
-                .filter(id -> !taken.contains(id))
-                .findFirst()
-                .orElseThrow();
+    private ServiceBackup root() {
+        return Optional.ofNullable(root).orElseThrow();
     }
 
     /** Keeps adding checkpoints and deleting old ones, until {@link #close}. */
     public void keepCurrent(boolean beginFull) {
-        AtomicBoolean full = new AtomicBoolean(beginFull);
-        repeat(CHECKPOINTS, interval.multipliedBy(INTERVALS_PER_RENEWAL), () -> {
-            update(full.get());
-            full.set(false);
-        });
-        tasks.trigger(CHECKPOINTS);
+        root().keepCurrent(beginFull);
+        root().repeatRarely(
+                        "new groups",
+                        () -> forEachOther(group -> {
+                            if (!others.containsKey(group)) {
+                                begin(group).keepCurrent(beginFull);
+                            }
+                        }));
     }
 
     /**
@@ -149,71 +98,81 @@ public final class Backup implements AutoCloseable {
      * @return the time of the newest state that can be restored, in milliseconds
      */
     public synchronized long update(boolean full) {
-        try {
-            copy(full);
-        } catch (OzoneException e) {
-            // The destination may be full, also of the pieces of files that this attempt has not completed.
-            toExpire.addAll(checkpoints.keySet());
+        long millis = root().update(full);
+        forEachOther(group -> Optional.ofNullable(others.get(group))
+                .orElseGet(() -> begin(group))
+                .update(full));
+        if (!others.isEmpty()) {
+            others.values().forEach(ServiceBackup::expireAgain);
+            root().expireAgain();
+        }
+        return Math.min(millis, earliestOfOthers(ServiceBackup::completeMillis));
+    }
+
+    /** A failure is thrown after the last group. */
+    private void forEachOther(Consumer<String> work) {
+        List<OzoneException> failures = new ArrayList<>();
+        for (String group : Archive.otherGroups(root().info())) {
             try {
-                expire();
-            } catch (OzoneException second) {
-                e.addSuppressed(second);
+                work.accept(group);
+            } catch (OzoneException e) {
+                failures.add(new OzoneException(e.code(), "In OM group " + group + ": " + e.getMessage(), e));
             }
-            throw e;
         }
-        expire();
-
-        long millis = completeMillis();
-        if (millis == 0) {
-            throw ErrorCode.NOT_READY.failure(
-                    "A log had a gap just now, so the backup needs another checkpoint; repeat the command");
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
         }
-        hold.backedUp(millis);
-        return millis;
     }
 
-    private void copy(boolean full) {
-        copyLogs();
-        checkpoints.forEach((group, copier) -> {
-            if (full || copier.isDue(checkpointInterval)) {
-                copier.copy(full);
-                toExpire.add(group);
-                LOG.info("The backup has a new checkpoint of {}", group);
-            }
-        });
-    }
-
-    /** In a full destination, the logs take precedence over a checkpoint that does not fit. */
-    private void copyLogs() {
+    private ServiceBackup begin(String group) {
+        // The group gets buckets after its first checkpoint, and a restored root must then know of it.
+        root().storeInfo();
+        ServiceBackup.Subject subject = new ServiceBackup.Subject(
+                group,
+                () -> Homes.findGroup(root().info().getGroups(), group)
+                        .orElseThrow()
+                        .getAddressesList(),
+                Optional.of(root().info()),
+                () -> Long.MAX_VALUE,
+                this::sharedMillis);
         try {
-            logs.values().forEach(LogCopier::copy);
-        } catch (OzoneException e) {
-            try {
-                if (e.code() == ErrorCode.IO_ERROR) {
-                    checkpoints.values().forEach(CheckpointCopier::discardAttempts);
-                }
-            } catch (OzoneException second) {
-                // A destination that is unreachable, and not full, keeps the attempts.
-                e.addSuppressed(second);
-            }
-            throw e;
+            others.put(group, new ServiceBackup(settings, subject, archive, steps, clock));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw stopped();
         }
+        if (closed) {
+            closeOthers();
+        }
+        return Optional.ofNullable(others.get(group)).orElseThrow(Backup::stopped);
     }
 
-    private void expire() {
-        for (Group group : List.copyOf(toExpire)) {
-            expiry.run(group);
-            toExpire.remove(group);
-            report();
-        }
+    private static OzoneException stopped() {
+        return ErrorCode.NOT_READY.failure("The backup was stopped");
     }
 
-    /** The time up to which both groups can be restored; 0 while one of them waits for a checkpoint. */
-    public long restorableMillis() {
-        return checkpoints.values().stream()
-                .mapToLong(CheckpointCopier::restorableMillis)
+    /** A group that has never had a bucket fits any time of the others. */
+    private long sharedMillis() {
+        return root().info().getGroups().getOthersList().stream()
+                .filter(OmGroup::getUsed)
+                .map(group -> others.get(group.getName()))
+                .mapToLong(backup -> backup == null ? 0 : Math.min(backup.completeMillis(), root().completeMillis()))
                 .min()
-                .orElse(0);
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** 0 while a group has no backup. */
+    private long earliestOfOthers(ToLongFunction<ServiceBackup> millis) {
+        return Archive.otherGroups(root().info()).stream()
+                .map(others::get)
+                .mapToLong(backup -> backup == null ? 0 : millis.applyAsLong(backup))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** The time up to which all groups can be restored; 0 while one of them waits for a checkpoint. */
+    public long restorableMillis() {
+        return Math.min(root().restorableMillis(), earliestOfOthers(ServiceBackup::restorableMillis));
     }
 
     /**
@@ -221,37 +180,22 @@ public final class Backup implements AutoCloseable {
      * because a group's time stands still in the future after its clocks were ahead.
      */
     public long completeMillis() {
-        long caughtUp = logs.values().stream()
-                .mapToLong(LogCopier::caughtUpMillis)
-                .min()
-                .orElse(0);
-        return Math.min(caughtUp, restorableMillis());
+        return Math.min(root().completeMillis(), earliestOfOthers(ServiceBackup::completeMillis));
     }
 
-    private void report() {
-        hold.backedUp(completeMillis());
-        hold.renew();
+    private void closeOthers() {
+        try (OpenParts parts = new OpenParts()) {
+            List.copyOf(others.keySet())
+                    .forEach(group -> Optional.ofNullable(others.remove(group)).ifPresent(parts::add));
+        }
     }
 
-    /** A backup outlives outages of the cluster and of its destination. OM reports when it is overdue. */
-    private void repeat(String name, Duration every, Runnable work) {
-        tasks.add(name, every, () -> {
-            try {
-                work.run();
-                if (lastFailures.remove(name) != null) {
-                    LOG.info("The backup's task '{}' works again", name);
-                }
-            } catch (OzoneException e) {
-                String reason = String.valueOf(e.getMessage());
-                if (!reason.equals(lastFailures.put(name, reason))) {
-                    LOG.warn("The backup's task '{}' has failed, and is repeated: {}", name, reason);
-                }
-            }
-        });
-    }
-
+    /** The root's hold is given back last, because the next process begins with it. */
     @Override
     public void close() {
-        parts.close();
+        closed = true;
+        try (ServiceBackup _ = root()) {
+            closeOthers();
+        }
     }
 }

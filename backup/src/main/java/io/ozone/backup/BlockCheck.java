@@ -1,13 +1,17 @@
 package io.ozone.backup;
 
+import com.google.common.base.Suppliers;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
+import io.ozone.kv.Snapshot;
 import io.ozone.om.OmRestore;
 import io.ozone.om.home.Homes;
+import io.ozone.om.home.ServedRows;
 import io.ozone.raft.state.OfflineReplica;
+import io.ozone.server.OpenParts;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.backup.CheckProgress;
 import io.ozone.wire.backup.CheckSubject;
@@ -17,6 +21,7 @@ import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.raft.CheckpointFiles;
 import io.ozone.wire.raft.Epoch;
+import io.ozone.wire.raft.NewCheckpoint;
 import io.ozone.wire.raft.Updates;
 import io.ozone.wire.raft.UpdatesRequest;
 import io.ozone.wire.scm.OmServiceRow;
@@ -27,7 +32,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Compares the blocks that OM's rows refer to with those that datanodes have.
@@ -102,7 +112,7 @@ public final class BlockCheck {
     }
 
     private Result check(CheckFiles files, Optional<CheckProgress> earlier, boolean free) throws IOException {
-        BackupStatus status = cluster.status();
+        BackupStatus status = cluster.statusOfRoot();
         if (free && status.getRestoredMillis() > 0) {
             throw ErrorCode.READ_ONLY.failure("Orphans are freed only after 'ozone admin restore confirm'");
         }
@@ -111,16 +121,22 @@ public final class BlockCheck {
                 .equals(status.getClusterId())) {
             throw ErrorCode.WRONG_CLUSTER.failure("The OM and the SCM of the settings belong to different clusters");
         }
-        BlockListing listing = new BlockListing(cluster, files, steps);
-        begin(files, listing, earlier);
-        listing.complete();
-        if (!files.progress().hasCheckpoint()) {
-            fetchCheckpoint(files, listing);
+        try (CheckedGroups groups = new CheckedGroups(settings, cluster, status)) {
+            BlockListing listing = new BlockListing(cluster, files, steps);
+            begin(files, listing, earlier);
+            listing.complete();
+            if (files.progress().getCheckpointsCount() == 0) {
+                fetchCheckpoints(files, listing, groups);
+            }
+            return finish(files, groups, free);
         }
+    }
+
+    private Result finish(CheckFiles files, CheckedGroups groups, boolean free) throws IOException {
 
         Result result;
         try {
-            result = examine(files, free);
+            result = examine(files, groups, free);
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.CORRUPT && e.code() != ErrorCode.INVALID_STATE) {
                 throw e;
@@ -151,7 +167,10 @@ public final class BlockCheck {
             CheckProgress progress = earlier.get();
             Instant began = Instant.ofEpochMilli(progress.getBeganMillis());
             if (!progress.getSubject().equals(subject)
-                    || progress.getCheckpoint().getFiles().getIndex() > live.getAppliedIndex()) {
+                    || progress.getCheckpointsOrDefault(Homes.ROOT, NewCheckpoint.getDefaultInstance())
+                                    .getFiles()
+                                    .getIndex()
+                            > live.getAppliedIndex()) {
                 steps.warn("The interrupted check was of another cluster or history of OM, so this check begins anew");
             } else if (Math.abs(now - progress.getBeganMillis()) > LONGEST_CHECK.toMillis()) {
                 steps.warn("The interrupted check of %s is too old, so this check begins anew".formatted(began));
@@ -179,37 +198,49 @@ public final class BlockCheck {
                 .toList();
     }
 
-    private void fetchCheckpoint(CheckFiles files, BlockListing listing) throws IOException {
-        Epoch witnessed = currentEpochs().stream().findFirst().orElse(Epoch.getDefaultInstance());
-        LiveCheckpoint checkpoint = LiveCheckpoint.take(cluster, Group.OM);
+    private void fetchCheckpoints(CheckFiles files, BlockListing listing, CheckedGroups groups) throws IOException {
+        List<Epoch> witnessed = currentEpochs();
+        Map<String, LiveCheckpoint> checkpoints = groups.takeCheckpoints();
         listing.noteLaterContainers();
-        StoreDownload.run(checkpoint, files.fetched(), files.store(), steps);
-        files.progress().setWitnessed(witnessed).setCheckpoint(checkpoint.taken());
+        StepProgress progress = new StepProgress(
+                steps,
+                "Fetching OM",
+                checkpoints.values().stream().mapToLong(LiveCheckpoint::bytes).sum());
+        // A member keeps its checkpoint only while that is read.
+        Parallel.forEachFile(
+                List.copyOf(checkpoints.entrySet()),
+                one -> StoreDownload.run(
+                        one.getValue(), files.fetched(one.getKey()), files.store(one.getKey()), progress));
+        files.progress().addAllWitnessed(witnessed);
+        checkpoints.forEach((group, checkpoint) -> files.progress().putCheckpoints(group, checkpoint.taken()));
         files.commit();
     }
 
-    private Result examine(CheckFiles files, boolean free) throws IOException {
+    private Result examine(CheckFiles files, CheckedGroups groups, boolean free) throws IOException {
         CheckProgress.Builder progress = files.progress();
-        try (OfflineReplica<OmCommand, OmReply> om = OmRestore.open(files.store());
-                UnreadableKeys damage =
-                        new UnreadableKeys(files.unreadable(), om.store().reader(), findings)) {
-            CheckpointFiles taken = progress.getCheckpoint().getFiles();
-            // RocksDB opens a directory that has lost its files as an empty store, in which every block is an orphan.
-            if (!om.store().applied().equals(new Applied(taken.getTerm(), taken.getIndex()))) {
-                throw ErrorCode.CORRUPT.failure("%s is not the checkpoint that was fetched", files.store());
-            }
-            if (Homes.find(om.store().reader()).isPresent()) {
-                throw ErrorCode.NOT_IMPLEMENTED.failure("Checks of blocks are not implemented for several OM groups");
-            }
+        if (!groups.areThoseOf(progress.getCheckpointsMap())) {
+            throw ErrorCode.INVALID_STATE.failure("An OM group was added during the check");
+        }
+        try (OpenParts parts = new OpenParts();
+                UnreadableKeys damage = new UnreadableKeys(files.unreadable(), findings)) {
+            Map<String, OfflineReplica<OmCommand, OmReply>> oms = openCheckpoints(files, parts);
+            List<Epoch> epochs =
+                    oms.values().stream().map(OfflineReplica::epoch).toList();
+            Set<String> services = groups.services();
             // Reading the rows takes long, so a refusal comes before it, and the proof is checked again after it.
-            findDoubt(progress, om.epoch(), free);
-            new BlockReferences(om.store(), files, steps).complete();
-            Optional<String> doubt = findDoubt(progress, om.epoch(), free);
+            findDoubt(services, progress, epochs, free);
+            for (Map.Entry<String, OfflineReplica<OmCommand, OmReply>> om : oms.entrySet()) {
+                new BlockReferences(om.getKey(), om.getValue().store(), files, steps).complete();
+            }
+            Optional<String> doubt = findDoubt(services, progress, epochs, free);
             doubt.ifPresent(reason -> steps.warn("Orphans are not listed: " + reason));
-
-            FreeOrphansRequest.Builder request = FreeOrphansRequest.newBuilder()
-                    .setGroupId(progress.getCheckpoint().getGroupId())
-                    .setIncarnation(om.epoch().getIncarnation());
+            // A check without orphans must not prevent the restore of a single group.
+            Supplier<FreeOrphansRequest.Builder> request =
+                    Suppliers.memoize(() -> groups.recordCheck(group -> FreeOrphansRequest.newBuilder()
+                            .setGroupId(progress.getCheckpointsOrThrow(group).getGroupId())
+                            .setIncarnation(Objects.requireNonNull(oms.get(group))
+                                    .epoch()
+                                    .getIncarnation())));
             long lastContainer = progress.getListedContainer();
             files.merge((container, facts) -> {
                 ContainerVerdict verdict = new ContainerVerdict(facts);
@@ -220,41 +251,61 @@ public final class BlockCheck {
                 }
                 steps.progress("Comparing blocks", Math.min(container, lastContainer), lastContainer);
             });
-            send(request);
-
-            long unreadable = damage.report(progress.getKeys(), steps);
-            if (unreadable > 0) {
+            if (free && orphans > 0) {
+                send(request.get());
+            }
+            for (OfflineReplica<OmCommand, OmReply> om : oms.values()) {
+                try (Snapshot served = ServedRows.of(om.store().snapshot())) {
+                    damage.report(served, progress.getKeys(), steps);
+                }
+            }
+            if (damage.reported() > 0) {
                 warnOfAbsentDatanodes(progress);
             }
-            return new Result(progress.getKeys(), unreadable, orphans, uncheckedContainers);
+            return new Result(progress.getKeys(), damage.reported(), orphans, uncheckedContainers);
         }
     }
 
+    private static Map<String, OfflineReplica<OmCommand, OmReply>> openCheckpoints(CheckFiles files, OpenParts parts) {
+        Map<String, OfflineReplica<OmCommand, OmReply>> oms = new TreeMap<>();
+        files.progress().getCheckpointsMap().forEach((group, checkpoint) -> {
+            OfflineReplica<OmCommand, OmReply> om = parts.add(OmRestore.open(files.store(group)));
+            CheckpointFiles taken = checkpoint.getFiles();
+            // RocksDB opens a directory that has lost its files as an empty store, in which every block is an orphan.
+            if (!om.store().applied().equals(new Applied(taken.getTerm(), taken.getIndex()))) {
+                throw ErrorCode.CORRUPT.failure("%s is not the checkpoint that was fetched", files.store(group));
+            }
+            oms.put(group, om);
+        });
+        return oms;
+    }
+
     /** @throws OzoneException INVALID_STATE if there is a doubt, and orphans are to be freed */
-    private Optional<String> findDoubt(CheckProgress.Builder progress, Epoch own, boolean free) {
-        Optional<String> doubt = OrphanProof.findDoubt(settings, progress, own, currentEpochs());
+    private Optional<String> findDoubt(
+            Set<String> services, CheckProgress.Builder progress, List<Epoch> own, boolean free) {
+        Optional<String> doubt = OrphanProof.findDoubt(settings, services, progress, own, currentEpochs());
         if (doubt.isPresent() && free) {
             throw ErrorCode.INVALID_STATE.failure("No block is freed: %s", doubt.get());
         }
         return doubt;
     }
 
-    private void orphaned(long container, long localId, FreeOrphansRequest.Builder request, boolean free) {
+    private void orphaned(long container, long localId, Supplier<FreeOrphansRequest.Builder> request, boolean free) {
         BlockId block = BlockId.newBuilder()
                 .setContainerId(container)
                 .setLocalId(localId)
                 .build();
         orphans++;
         findings.orphaned(block);
-        if (free && request.getCommandBuilder().addBlocks(block).getBlocksCount() == BLOCKS_IN_COMMAND) {
-            send(request);
+        if (free && request.get().getCommandBuilder().addBlocks(block).getBlocksCount() == BLOCKS_IN_COMMAND) {
+            send(request.get());
         }
     }
 
     private void send(FreeOrphansRequest.Builder request) {
         if (request.getCommand().getBlocksCount() > 0) {
             cluster.om(stub -> stub.freeOrphans(request.build()));
-            request.clearCommand();
+            request.getCommandBuilder().clearBlocks();
         }
     }
 

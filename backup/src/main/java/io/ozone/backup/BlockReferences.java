@@ -18,11 +18,13 @@ import java.util.function.BiConsumer;
 final class BlockReferences {
     private static final int ROWS_PER_REPORT = 1000;
 
+    private final String group;
     private final ReplicatedStore store;
     private final CheckFiles files;
     private final Steps steps;
 
-    BlockReferences(ReplicatedStore store, CheckFiles files, Steps steps) {
+    BlockReferences(String group, ReplicatedStore store, CheckFiles files, Steps steps) {
+        this.group = group;
         this.store = store;
         this.files = files;
         this.steps = steps;
@@ -42,11 +44,12 @@ final class BlockReferences {
 
     private <K, V> void read(Table<K, V> table, BiConsumer<K, V> action) throws IOException {
         CheckProgress.Builder progress = files.progress();
-        if (progress.getCompleteTablesList().contains(table.name())) {
+        String name = group + "/" + table.name();
+        if (progress.getCompleteTablesList().contains(name)) {
             return;
         }
-        K last = progress.containsLastRows(table.name())
-                ? table.keys().decode(progress.getLastRowsOrThrow(table.name()).toByteArray())
+        K last = progress.containsLastRows(name)
+                ? table.keys().decode(progress.getLastRowsOrThrow(name).toByteArray())
                 : null;
         boolean isKeys = table.name().equals(OmTables.KEYS.name());
         long total = store.estimateRows(OmTables.KEYS);
@@ -56,8 +59,7 @@ final class BlockReferences {
                 progress.setKeys(progress.getKeys() + (isKeys ? 1 : 0));
                 boolean isFull = files.isFull();
                 if (isFull) {
-                    progress.putLastRows(
-                            table.name(), ByteString.copyFrom(table.keys().encode(rows.key())));
+                    progress.putLastRows(name, ByteString.copyFrom(table.keys().encode(rows.key())));
                     files.commit();
                 }
                 if (isKeys && (isFull || progress.getKeys() % ROWS_PER_REPORT == 0)) {
@@ -65,7 +67,7 @@ final class BlockReferences {
                 }
             }
         }
-        progress.addCompleteTables(table.name());
+        progress.addCompleteTables(name);
         files.commit();
     }
 

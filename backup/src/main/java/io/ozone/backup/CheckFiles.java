@@ -3,6 +3,7 @@ package io.ozone.backup;
 import com.google.common.hash.Hashing;
 import com.google.common.io.Closer;
 import com.google.common.primitives.Bytes;
+import io.ozone.om.home.Homes;
 import io.ozone.raft.storage.StoreFiles;
 import io.ozone.server.DurableFiles;
 import io.ozone.wire.backup.CheckProgress;
@@ -25,7 +26,8 @@ import java.util.regex.Pattern;
  * therefore loses the facts since the last commit together with their progress.
  */
 final class CheckFiles {
-    private static final Pattern OWN_NAME = Pattern.compile("progress(\\.tmp)?|run-\\d+|om\\.db|fetched|unreadable");
+    private static final Pattern OWN_NAME =
+            Pattern.compile("progress(\\.tmp)?|run-\\d+|om\\.db|fetched|groups|unreadable");
 
     private final Path directory;
     private final int idsInRun;
@@ -37,12 +39,16 @@ final class CheckFiles {
         this.idsInRun = idsInRun;
     }
 
-    Path store() {
-        return directory.resolve("om.db");
+    Path store(String group) {
+        return directoryOf(group).resolve("om.db");
     }
 
-    Path fetched() {
-        return directory.resolve("fetched");
+    Path fetched(String group) {
+        return directoryOf(group).resolve("fetched");
+    }
+
+    private Path directoryOf(String group) {
+        return group.equals(Homes.ROOT) ? directory : CheckpointDirectory.fileIn(directory.resolve("groups"), group);
     }
 
     Path unreadable() {

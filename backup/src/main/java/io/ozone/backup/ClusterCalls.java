@@ -11,6 +11,7 @@ import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.signin.ClientCredentials;
+import io.ozone.om.home.Homes;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.ListBlocksReply;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** An administrator's calls to the live cluster. */
 public final class ClusterCalls implements AutoCloseable {
@@ -43,7 +45,12 @@ public final class ClusterCalls implements AutoCloseable {
     private final LeaderCalls scm;
 
     public ClusterCalls(Settings settings) {
-        oms = KnownPeers.following(settings.follow(OmEndpoints::namedOrLocal));
+        this(settings, settings.follow(OmEndpoints::namedOrLocal));
+    }
+
+    /** @param omAddresses of the OM group to call */
+    public ClusterCalls(Settings settings, Supplier<List<String>> omAddresses) {
+        oms = KnownPeers.following(omAddresses);
         scms = KnownPeers.following(settings.follow(ScmEndpoints.CLIENT::ofOrLocal));
         channels = new Channels(ClientCredentials.of(settings));
         om = new LeaderCalls("OM", channels, oms, RetryPolicy.growing(SEARCH, ATTEMPT), (waited, reason) -> {});
@@ -52,6 +59,15 @@ public final class ClusterCalls implements AutoCloseable {
 
     public BackupStatus status() {
         return om(stub -> stub.getBackupStatus(BackupStatusRequest.getDefaultInstance()));
+    }
+
+    /** As {@link #status}, for a command that concerns all OM groups. */
+    public BackupStatus statusOfRoot() {
+        BackupStatus status = status();
+        if (!status.getGroups().getName().equals(Homes.ROOT)) {
+            throw Homes.notRoot(status.getGroups());
+        }
+        return status;
     }
 
     public BackupStatus om(Function<OmBackupsBlockingStub, BackupStatus> call) {

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** Deletes the files that no restore within the retention needs, and then lets OM free the blocks. */
 final class Expiry {
@@ -17,8 +18,11 @@ final class Expiry {
 
     private final Archive archive;
     private final Hold hold;
+    private final LongSupplier sharedMillis;
 
-    Expiry(Archive archive, Hold hold) {
+    /** @param sharedMillis the latest time of which all OM groups have a state; it stays restorable */
+    Expiry(Archive archive, Hold hold, LongSupplier sharedMillis) {
+        this.sharedMillis = sharedMillis;
         this.archive = archive;
         this.hold = hold;
     }
@@ -31,6 +35,7 @@ final class Expiry {
         // One wrong clock deletes nothing.
         long now = Math.min(before.getTimeMillis(), Clock.SYSTEM.millis());
 
+        long keptFrom = Math.min(now - hold.info().getKeepMillis(), sharedMillis.getAsLong());
         List<CheckpointName> all = listing.histories().stream()
                 .flatMap(history -> history.checkpoints().stream())
                 .toList();
@@ -49,7 +54,7 @@ final class Expiry {
                 continue;
             }
             intact++;
-            if (group == Group.OM ? name.millis() <= now - hold.info().getKeepMillis() : intact == SCM_CHECKPOINTS) {
+            if (group == Group.OM ? name.millis() <= keptFrom : intact == SCM_CHECKPOINTS) {
                 deleteBefore(name, all, listing.histories());
                 if (group == Group.OM) {
                     hold.advanceTo(manifest.get().getNeedsHoldMillis());

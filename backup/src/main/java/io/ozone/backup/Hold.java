@@ -135,6 +135,9 @@ final class Hold {
                 .setHeldFromMillis(find(status).orElseThrow().getFromMillis())
                 .setLongestHoldMillis(status.getLongestHoldMillis())
                 .build();
+        if (status.hasGroups()) {
+            info = info.toBuilder().setGroups(status.getGroups()).build();
+        }
         return status;
     }
 

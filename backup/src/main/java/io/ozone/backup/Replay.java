@@ -8,6 +8,9 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
+import io.ozone.kv.Cursor;
+import io.ozone.om.home.Homes;
+import io.ozone.om.state.OmTables;
 import io.ozone.raft.state.OfflineReplica;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.backup.Manifest;
@@ -31,6 +34,7 @@ public final class Replay {
 
     private final Archive archive;
     private final Group group;
+    private final long wantedMillis;
     private final long untilMillis;
     private final boolean force;
     private final Steps steps;
@@ -48,7 +52,6 @@ public final class Replay {
     public Replay(Archive archive, Group group, long untilMillis, boolean force, Steps steps) {
         this.archive = archive;
         this.group = group;
-        this.untilMillis = untilMillis;
         this.force = force;
         this.steps = steps;
         histories = archive.histories(group);
@@ -59,9 +62,20 @@ public final class Replay {
         if (all.isEmpty()) {
             throw ErrorCode.INVALID_STATE.failure("The backup in %s has no complete checkpoint of %s", archive, group);
         }
-        if (all.stream().allMatch(name -> name.millis() > untilMillis)) {
+        wantedMillis = untilMillis;
+        // A group that was added later was as empty before its first checkpoint as in it.
+        this.untilMillis = Math.max(
+                untilMillis,
+                all.stream().mapToLong(CheckpointName::millis).min().orElseThrow());
+        if (info.getGroups().getName().equals(Homes.ROOT)) {
+            requireWantedTime();
+        }
+    }
+
+    private void requireWantedTime() {
+        if (untilMillis > wantedMillis) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
-                    "The backup begins at %s, after %s", time(all.get(0).millis()), time(untilMillis));
+                    "The backup begins at %s, after %s", time(untilMillis), time(wantedMillis));
         }
     }
 
@@ -163,6 +177,11 @@ public final class Replay {
         long reached = applyLog(history, name, times.lastIndexBefore(untilMillis), replica);
         if (group == Group.OM) {
             requireHeld(reached);
+            try (Cursor<String, ?> homes = replica.store().reader().scan(OmTables.HOMES, null, null)) {
+                if (homes.next()) {
+                    requireWantedTime();
+                }
+            }
         }
         long stamp = Math.max(name.millis(), replica.lastTimeMillis());
         long millis =

@@ -17,6 +17,9 @@ import io.ozone.scm.certificate.AuthorityFiles;
 import io.ozone.server.DurableFiles;
 import io.ozone.server.VersionFile;
 import io.ozone.server.security.ServerSecurity;
+import io.ozone.wire.backup.BackupInfo;
+import io.ozone.wire.om.GroupState;
+import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.raft.KeyFile;
 import io.ozone.wire.raft.UpdatesRequest;
 import java.io.IOException;
@@ -29,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -67,20 +70,48 @@ public final class Restore {
     }
 
     private long om(long untilMillis, boolean staged) {
-        Replay replay = new Replay(archive, Group.OM, untilMillis, force, steps);
+        Archive own = findOwnFiles();
+        Replay replay = new Replay(own, Group.OM, untilMillis, force, steps);
+        GroupState groups = withPossibleUse(replay.info().getGroups());
         OmRestore om = new OmRestore(
-                settings, replay.info().getClusterId(), replay.info().getOmService());
+                settings, replay.info().getClusterId(), replay.info().getOmService(), groups);
         return run(replay, om.files(), om.version(), staged, OmRestore::open, (result, leap) -> {
             LaterChanges later = new LaterChanges(
-                    archive,
+                    own,
                     replay.histories(),
                     result.history(),
                     result.replica().store().applied().index(),
                     steps);
-            OmRestore.prepare(
-                    result.replica(), later.holds(), later.cancelledTokens(), result.millis(), leap.getAsLong());
+            long now = leap.applyAsLong(OmRestore.numberOffset(result.replica(), groups));
+            OmRestore.joinGroups(result.replica(), groups);
+            OmRestore.prepare(result.replica(), later.holds(), later.cancelledTokens(), result.millis(), now);
             return result.keyFiles();
         });
+    }
+
+    /** Buckets may have moved after the end of the backup, but only to the groups of which it has a checkpoint. */
+    private GroupState withPossibleUse(GroupState groups) {
+        GroupState.Builder marked = groups.toBuilder();
+        for (OmGroup.Builder group : marked.getOthersBuilderList()) {
+            group.setUsed(group.getUsed()
+                    || archive.ofGroup(group.getName()).histories(Group.OM).stream()
+                            .anyMatch(history -> !history.checkpoints().isEmpty()));
+        }
+        return marked.build();
+    }
+
+    /** Those of the group with the service id of the settings, or else the root's. */
+    private Archive findOwnFiles() {
+        String service = OmRestore.serviceOf(settings);
+        BackupInfo root = archive.info(archive.histories(Group.OM));
+        return Archive.otherGroups(root).stream()
+                .takeWhile(_ -> !root.getOmService().equals(service))
+                .map(archive::ofGroup)
+                .filter(files -> files.findInfo(files.histories(Group.OM))
+                        .filter(info -> info.getOmService().equals(service))
+                        .isPresent())
+                .findFirst()
+                .orElse(archive);
     }
 
     /** Restores the newest state, because datanodes can't go back. Returns its time, in milliseconds. */
@@ -88,7 +119,7 @@ public final class Restore {
         Replay replay = new Replay(archive, Group.SCM, Replay.NEWEST, force, steps);
         ScmRestore scm = new ScmRestore(settings, replay.info().getClusterId());
         return run(replay, scm.files(), scm.version(), false, ScmRestore::open, (result, leap) -> {
-            ScmRestore.prepare(result.replica(), result.millis(), leap.getAsLong());
+            ScmRestore.prepare(result.replica(), result.millis(), leap.applyAsLong(0));
             List<KeyFile> chosen = scm.choose(result.keyFiles());
             if (chosen.isEmpty() && scm.wouldCreateRoot()) {
                 replay.refuse(
@@ -109,10 +140,11 @@ public final class Restore {
     /** Changes the replayed rows for the new group. */
     private interface Preparation<C extends MessageLite, R extends MessageLite> {
         /**
-         * @param leap moves the store to the new group's first index, and returns the time
+         * @param leap moves the store to the new group's first index, and returns the time. It is given what the group
+         *     has added to the indexes of its log
          * @return the key files to write
          */
-        List<KeyFile> run(Replay.Result<C, R> result, LongSupplier leap);
+        List<KeyFile> run(Replay.Result<C, R> result, LongUnaryOperator leap);
     }
 
     private <C extends MessageLite, R extends MessageLite> long run(
@@ -135,7 +167,7 @@ public final class Restore {
             begin(files, version, staged);
             Replay.Result<C, R> result = replay.into(files.storeDirectory(), open);
             try (OfflineReplica<C, R> replica = result.replica()) {
-                for (KeyFile key : preparation.run(result, () -> leap(replica, replay.histories()))) {
+                for (KeyFile key : preparation.run(result, offset -> leap(replica, replay.histories(), offset))) {
                     write(files.metadataDirectory(), key);
                 }
                 UUID group = UUID.randomUUID();
@@ -181,7 +213,7 @@ public final class Restore {
         }
     }
 
-    private long leap(OfflineReplica<?, ?> replica, List<History> histories) {
+    private long leap(OfflineReplica<?, ?> replica, List<History> histories, long offset) {
         Applied own = replica.store().applied();
         long index = histories.stream()
                 .flatMap(history -> history.segments().stream())
@@ -194,7 +226,7 @@ public final class Restore {
         long term = ends.stream().mapToLong(UpdatesRequest::getAfterTerm).reduce(own.term(), Math::max);
         long number = ends.stream().mapToLong(UpdatesRequest::getHighestNumber).reduce(index, Math::max);
         long now = Clock.SYSTEM.millis();
-        replica.leap(new Applied(term, number), now);
+        replica.leap(new Applied(term, number + offset), now);
         return now;
     }
 

@@ -19,7 +19,7 @@ final class StoreDownload {
     private StoreDownload() {}
 
     /** @param store is replaced */
-    static void run(LiveCheckpoint checkpoint, Path fetched, Path store, Steps steps) throws IOException {
+    static void run(LiveCheckpoint checkpoint, Path fetched, Path store, StepProgress progress) throws IOException {
         StoreFiles.delete(store);
         DurableFiles.createDirectories(store);
         CheckpointDirectory.prepare(
@@ -29,7 +29,6 @@ final class StoreDownload {
                         .map(StoreDownload::waitingName)
                         .collect(Collectors.toSet()),
                 checkpoint.bytes());
-        StepProgress progress = new StepProgress(steps, "Fetching " + checkpoint.group(), checkpoint.bytes());
         Parallel.forEachFile(checkpoint.files(), file -> {
             Path path = CheckpointDirectory.fileIn(fetched, waitingName(file));
             if (!Files.exists(path) || Files.size(path) != file.getLength()) {

@@ -38,7 +38,6 @@ final class UnreadableKeys implements AutoCloseable {
     private static final Table<byte[], Long> SEGMENTS = new Table<>("segments", Codec.BYTES, Codec.LONG);
     private static final int KEYS_PER_REPORT = 1000;
 
-    private final Reader rows;
     private final BlockCheck.Findings findings;
     private final Store store;
     private final Set<Long> containers = new HashSet<>();
@@ -46,8 +45,7 @@ final class UnreadableKeys implements AutoCloseable {
     private long reported;
 
     /** @param directory is replaced */
-    UnreadableKeys(Path directory, Reader rows, BlockCheck.Findings findings) throws IOException {
-        this.rows = rows;
+    UnreadableKeys(Path directory, BlockCheck.Findings findings) throws IOException {
         this.findings = findings;
         StoreFiles.delete(directory);
         store = Store.open(directory, new Schema("unreadable", List.of(SEGMENTS)), StoreOptions.defaults());
@@ -62,14 +60,18 @@ final class UnreadableKeys implements AutoCloseable {
         }
     }
 
-    /** Returns the number of findings. */
-    long report(long keys, Steps steps) {
+    long reported() {
+        return reported;
+    }
+
+    /** @param rows of one OM group, without the buckets that it does not serve */
+    void report(Reader rows, long keys, Steps steps) {
         if (containers.isEmpty()) {
-            return 0;
+            return;
         }
         Set<String> damagedBuckets = new TreeSet<>();
         forEach(rows, OmTables.KEYS, null, (row, key) -> {
-            if (findUnreadable(key.getBlocksList()).isPresent()) {
+            if (findUnreadable(rows, key.getBlocksList()).isPresent()) {
                 damagedBuckets.add(Rows.bucketOf(row));
             }
             if (++keysRead % KEYS_PER_REPORT == 0) {
@@ -82,36 +84,37 @@ final class UnreadableKeys implements AutoCloseable {
                     new TreeReader(rows),
                     OmTables.KEYS,
                     bucket + "/",
-                    (path, key) -> report(() -> path, key.getBlocksList()));
+                    (path, key) -> report(rows, () -> path, key.getBlocksList()));
         }
         forEach(
                 rows,
                 OmTables.VERSIONS,
                 null,
                 (row, key) -> report(
-                        () -> row.substring(0, row.indexOf(0)) + " version " + key.getVersion(), key.getBlocksList()));
+                        rows,
+                        () -> row.substring(0, row.indexOf(0)) + " version " + key.getVersion(),
+                        key.getBlocksList()));
         forEach(
                 rows,
                 OmTables.PARTS,
                 null,
-                (row, part) -> report(() -> row.replace("\0", " upload "), part.getBlocksList()));
+                (row, part) -> report(rows, () -> row.replace("\0", " upload "), part.getBlocksList()));
         forEach(
                 rows,
                 OmTables.SAVED_ROWS,
                 null,
-                (row, key) -> report(() -> Snapshots.describe(rows, row), key.getBlocksList()));
-        return reported;
+                (row, key) -> report(rows, () -> Snapshots.describe(rows, row), key.getBlocksList()));
     }
 
-    private void report(Supplier<String> name, List<Block> blocks) {
-        findUnreadable(blocks).ifPresent(block -> {
+    private void report(Reader rows, Supplier<String> name, List<Block> blocks) {
+        findUnreadable(rows, blocks).ifPresent(block -> {
             reported++;
             findings.unreadable(name.get(), block);
         });
     }
 
     /** Resolves whatever the bucket's row says, because the files of a deleted bucket can outlive that row. */
-    private Optional<BlockId> findUnreadable(List<Block> blocks) {
+    private Optional<BlockId> findUnreadable(Reader rows, List<Block> blocks) {
         return blocks.stream()
                 .filter(block -> block.getLength() > 0)
                 .map(block -> SharedBlocks.resolve(rows, block))

@@ -32,10 +32,20 @@ public final class Verification {
     }
 
     public static Result of(Archive archive, Steps steps) {
-        Verification verification = new Verification(archive, steps);
-        archive.info(archive.histories(Group.OM));
-        Stream.of(Group.values()).forEach(verification::verify);
-        return new Result(verification.read.size(), verification.bytes, List.copyOf(verification.problems.values()));
+        List<String> others = Archive.otherGroups(archive.info(archive.histories(Group.OM)));
+        Verification root = new Verification(archive, steps);
+        Stream.of(Group.values()).forEach(root::verify);
+        long files = root.read.size();
+        long bytes = root.bytes;
+        List<String> problems = new ArrayList<>(root.problems.values());
+        for (String name : others) {
+            Verification other = new Verification(archive.ofGroup(name), steps);
+            other.verify(Group.OM);
+            files += other.read.size();
+            bytes += other.bytes;
+            other.problems.values().forEach(problem -> problems.add("In OM group " + name + ": " + problem));
+        }
+        return new Result(files, bytes, problems);
     }
 
     private void verify(Group group) {

@@ -4,8 +4,10 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.om.BucketPlace;
+import io.ozone.wire.om.GroupList;
 import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.JoinRootCommand;
+import io.ozone.wire.om.ListGroupsQuery;
 import io.ozone.wire.om.MoveBucketCommand;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
@@ -17,14 +19,13 @@ import java.security.SecureRandom;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * For administrators: the OM groups of a cluster, and the moves of buckets between them. Backups and several other
- * features are not implemented for a cluster with more than one group; {@code docs/design/groups.md} names them.
- */
+/** For administrators: the OM groups of a cluster, and the moves of buckets between them. */
 @NullMarked
 public final class OmGroups {
     /** The name of the group that the cluster has begun with. */
     public static final String ROOT = "";
+
+    private static final String ROOT_NAME = "root";
 
     private final OmCalls om;
     private final KnownPeers rootAddresses;
@@ -32,6 +33,16 @@ public final class OmGroups {
     OmGroups(OmCalls om, KnownPeers rootAddresses) {
         this.om = om;
         this.rootAddresses = rootAddresses;
+    }
+
+    /** Operators call the root "root", which no other group may be named. */
+    public static String fromName(String name) {
+        return name.equals(ROOT_NAME) ? ROOT : name;
+    }
+
+    /** The reverse of {@link #fromName}. */
+    public static String toName(String group) {
+        return group.equals(ROOT) ? ROOT_NAME : group;
     }
 
     /**
@@ -81,6 +92,13 @@ public final class OmGroups {
         return om.queryLeader(OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance()))
                 .getGroups()
                 .getOthersList();
+    }
+
+    /** All groups with their loads, and the moves that run. */
+    public GroupList describe() {
+        om.requireVersion("OM groups", ClusterVersion.OM_GROUPS);
+        return om.queryLeader(OmQuery.newBuilder().setListGroups(ListGroupsQuery.getDefaultInstance()))
+                .getGroupList();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ozone.cluster;
 
 import io.ozone.backup.Archive;
+import io.ozone.backup.Backup;
 import io.ozone.backup.BackupSettings;
 import io.ozone.backup.ClusterCalls;
 import io.ozone.backup.Group;
@@ -19,7 +20,6 @@ import io.ozone.server.status.BackupProblems;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.DeletionHold;
-import io.ozone.wire.om.ReleaseHoldCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,28 +69,34 @@ final class BackupActions {
         @Override
         void run(ShownSteps steps) {
             Archive archive = open(settings(), from);
-            List<History> ofOm = archive.histories(Group.OM);
-            BackupInfo info = archive.info(ofOm);
-            long heldFrom = Replay.heldFromMillis(info);
+            BackupInfo info = archive.info(archive.histories(Group.OM));
             note(
                     "Backup %s of cluster %s keeps %s.",
                     info.getId(), info.getClusterId(), Ages.of(Duration.ofMillis(info.getKeepMillis())));
             try (Output.Rows rows = output().rows("group", "from", "until", "checkpoints", "remark")) {
-                for (Group group : Group.values()) {
-                    for (History history : group == Group.OM ? ofOm : archive.histories(group)) {
-                        boolean complete = !history.checkpoints().isEmpty();
-                        long first = complete ? history.checkpoints().get(0).millis() : history.id();
-                        String remark = group == Group.OM && first < heldFrom
-                                ? "blocks that were deleted before " + Instant.ofEpochMilli(heldFrom) + " may be gone"
-                                : null;
-                        rows.add(
-                                group.name(),
-                                Instant.ofEpochMilli(first),
-                                Instant.ofEpochMilli(history.endMillis()),
-                                history.checkpoints().size(),
-                                complete ? remark : "can't be restored");
-                    }
-                }
+                addRows(rows, "OM", archive, Group.OM);
+                Archive.otherGroups(info).forEach(name -> addRows(rows, "OM " + name, archive.ofGroup(name), Group.OM));
+                addRows(rows, "SCM", archive, Group.SCM);
+            }
+        }
+
+        private static void addRows(Output.Rows rows, String name, Archive archive, Group group) {
+            List<History> histories = archive.histories(group);
+            long heldFrom = group == Group.OM
+                    ? archive.findInfo(histories).map(Replay::heldFromMillis).orElse(0L)
+                    : 0;
+            for (History history : histories) {
+                boolean complete = !history.checkpoints().isEmpty();
+                long first = complete ? history.checkpoints().get(0).millis() : history.id();
+                String remark = first < heldFrom
+                        ? "blocks that were deleted before " + Instant.ofEpochMilli(heldFrom) + " may be gone"
+                        : null;
+                rows.add(
+                        name,
+                        Instant.ofEpochMilli(first),
+                        Instant.ofEpochMilli(history.endMillis()),
+                        history.checkpoints().size(),
+                        complete ? remark : "can't be restored");
             }
         }
     }
@@ -129,7 +135,7 @@ final class BackupActions {
         @Override
         void run(ShownSteps steps) {
             try (ClusterCalls cluster = new ClusterCalls(settings())) {
-                BackupStatus status = cluster.status();
+                BackupStatus status = cluster.statusOfRoot();
                 try (Output.Rows rows =
                         output().rows("id", "destination", "backedUp", "overdue", "running", "holdsDeletionsSince")) {
                     for (DeletionHold hold : status.getHoldsList()) {
@@ -159,10 +165,7 @@ final class BackupActions {
 
         @Override
         void run(ShownSteps steps) {
-            try (ClusterCalls cluster = new ClusterCalls(settings())) {
-                cluster.om(stub -> stub.releaseHold(
-                        ReleaseHoldCommand.newBuilder().setId(id).build()));
-            }
+            Backup.release(settings(), id);
             output().done("OM holds no blocks for backup " + id + " any more.", Map.of("released", id));
         }
     }

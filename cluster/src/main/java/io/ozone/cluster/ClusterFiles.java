@@ -47,7 +47,7 @@ final class ClusterFiles {
             DATANODE + "/metadata/certs/datanode\\.pem",
             DATANODE + "/ratis/(damaged-|waiting-)?" + UUID + "(-" + UUID + ")?",
             "s3g/certs/s3g\\.pem",
-            "recon/recon\\.db|om-copy\\.(db|tmp|backlog)|recon-password",
+            "recon/recon\\.db|om-copy\\.(db|tmp|backlog|groups)|recon-password",
             "recon/certs/recon\\.pem");
 
     private static final Pattern OWN_PORTS = Pattern.compile("^om\\.client *[=:]", Pattern.MULTILINE);

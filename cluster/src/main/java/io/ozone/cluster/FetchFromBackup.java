@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.backup.Archive;
 import io.ozone.backup.ClusterCalls;
 import io.ozone.backup.Group;
 import io.ozone.backup.Replay;
@@ -7,16 +8,24 @@ import io.ozone.cli.Connection;
 import io.ozone.cli.sh.transfer.Progress;
 import io.ozone.cli.sh.transfer.ThreadsOption;
 import io.ozone.cli.sh.transfer.Transfers;
+import io.ozone.client.OmGroups;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.fetch.Fetch;
 import io.ozone.cluster.fetch.Report;
 import io.ozone.cluster.fetch.Selection;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
+import io.ozone.kv.Reader;
+import io.ozone.om.home.Homes;
+import io.ozone.om.state.BucketLinks;
+import io.ozone.om.state.Refusal;
+import io.ozone.om.state.Rows;
+import io.ozone.wire.om.BucketName;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,11 +95,18 @@ final class FetchFromBackup extends BackupActions.BackupAction {
         long untilMillis = PointInTime.parse(until);
         Settings settings = settings();
         String from = words.size() == 2 ? words.get(0) : null;
-        Replay replay = new Replay(BackupActions.open(settings, from), Group.OM, untilMillis, force, steps);
+        Archive archive = BackupActions.open(settings, from);
+        Function<String, Replay> replays =
+                group -> new Replay(archive.ofGroup(group), Group.OM, untilMillis, force, steps);
+        Replay ofRoot = replays.apply(OmGroups.ROOT);
         try (OzoneClient live = Connection.open(settings, "", reason -> note("Waiting: %s", reason))) {
-            checkCluster(settings, live, replay.info().getClusterId());
-            try (OpenedBackup opened =
-                            OpenedBackup.open(settings, replay, new InetSocketAddress("127.0.0.1", 0), work);
+            checkCluster(settings, live, ofRoot.info().getClusterId());
+            try (OpenedBackup opened = OpenedBackup.open(
+                            settings,
+                            group -> group.equals(OmGroups.ROOT) ? ofRoot : replays.apply(group),
+                            root -> groupOf(root, selection),
+                            new InetSocketAddress("127.0.0.1", 0),
+                            work);
                     OzoneClient backup = OzoneClient.connect(settings, List.of(opened.address()), live.user())) {
                 steps.close();
                 // An age means another state when the command is repeated.
@@ -109,6 +125,19 @@ final class FetchFromBackup extends BackupActions.BackupAction {
                     report.requireNoneKept();
                 }
             }
+        }
+    }
+
+    private static String groupOf(Reader root, Selection selection) {
+        String volume = selection.source().volume();
+        String bucket = selection.source().bucket();
+        try {
+            BucketName linked = BucketLinks.source(root, volume, bucket);
+            String row =
+                    linked == null ? Rows.bucket(volume, bucket) : Rows.bucket(linked.getVolume(), linked.getBucket());
+            return Homes.homeOf(root, row).getRoute().getGroup();
+        } catch (Refusal loop) {
+            throw loop.toException();
         }
     }
 

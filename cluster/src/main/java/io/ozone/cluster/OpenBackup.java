@@ -1,8 +1,10 @@
 package io.ozone.cluster;
 
+import io.ozone.backup.Archive;
 import io.ozone.backup.Group;
 import io.ozone.backup.Replay;
 import io.ozone.cli.Terminal;
+import io.ozone.client.OmGroups;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
@@ -38,6 +40,12 @@ final class OpenBackup extends DaemonCommand {
             description = "Serve clients at this address (default: 127.0.0.1:9864).")
     private String listen = "";
 
+    @Option(
+            names = "--om-group",
+            paramLabel = "NAME",
+            description = "In a cluster with several OM groups, serve the buckets of this one (default: root).")
+    private String group = "root";
+
     @Option(names = "--work-dir", paramLabel = "DIR", description = WorkDirectory.HELP)
     private Path work;
 
@@ -45,10 +53,15 @@ final class OpenBackup extends DaemonCommand {
     Running start(Settings settings) {
         try (ShownSteps steps = new ShownSteps(Terminal.system())) {
             InetSocketAddress address = address();
+            Archive archive = BackupActions.open(settings, from);
+            long untilMillis = PointInTime.parse(until);
             // Reading harms nothing, so damage and freed blocks are only warnings.
-            Replay replay =
-                    new Replay(BackupActions.open(settings, from), Group.OM, PointInTime.parse(until), true, steps);
-            OpenedBackup opened = OpenedBackup.open(settings, replay, address, work);
+            OpenedBackup opened = OpenedBackup.open(
+                    settings,
+                    name -> new Replay(archive.ofGroup(name), Group.OM, untilMillis, true, steps),
+                    _ -> OmGroups.fromName(group),
+                    address,
+                    work);
             return new Running(
                     opened,
                     opened.address(),

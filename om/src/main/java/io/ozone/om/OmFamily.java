@@ -1,6 +1,7 @@
 package io.ozone.om;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -8,11 +9,13 @@ import io.ozone.om.admission.NotificationTargets;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.block.ServiceClaim;
 import io.ozone.om.group.BucketMoves;
+import io.ozone.om.group.Confirmation;
 import io.ozone.om.group.OldClients;
 import io.ozone.om.group.OtherGroups;
 import io.ozone.om.group.Placement;
 import io.ozone.om.group.Reporter;
 import io.ozone.om.group.RootRows;
+import io.ozone.om.home.Homes;
 import io.ozone.om.openfile.FileLeases;
 import io.ozone.om.service.Family;
 import io.ozone.om.service.GroupService;
@@ -20,8 +23,11 @@ import io.ozone.raft.CommandLog;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.raft.FurtherGroup;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.NullMarked;
@@ -78,6 +84,21 @@ final class OmFamily implements AutoCloseable {
         this.reporter = new Reporter(groups, node, this::requireOriginal, pageBytes);
     }
 
+    /** None outside the root, and while the store is being replaced. */
+    static List<FurtherGroup> furtherGroups(CommandLog<OmCommand, OmReply> node) {
+        try {
+            return Homes.stateOf(node.store().reader()).getOthersList().stream()
+                    .filter(group -> !group.getName().equals(Homes.ROOT))
+                    .map(group -> FurtherGroup.newBuilder()
+                            .setName(group.getName())
+                            .addAllEndpoints(group.getAddressesList())
+                            .build())
+                    .toList();
+        } catch (OzoneException e) {
+            return List.of();
+        }
+    }
+
     /** An old copy would undo revocations in all groups, and answer for buckets that have left. */
     private void requireOriginal() {
         claim.obstacle().ifPresent(obstacle -> {
@@ -89,6 +110,24 @@ final class OmFamily implements AutoCloseable {
         GroupService.Means means = new GroupService.Means(
                 this::requireOriginal, claim::beginEpoch, leases::renewAll, placement::hear, targets, pageBytes);
         return new GroupService(node, groups, means, addresses, threads);
+    }
+
+    /** Completes when this group may be confirmed, which the other groups then are. */
+    CompletableFuture<Void> confirmOthers() {
+        if (Homes.find(node.store().reader()).isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return CompletableFuture.runAsync(
+                () -> {
+                    requireOriginal();
+                    try {
+                        new Confirmation(groups, node).confirmOthers();
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                        throw ErrorCode.NOT_READY.failure("This OM is stopping");
+                    }
+                },
+                threads);
     }
 
     Family forClients() {

@@ -41,6 +41,7 @@ record OmIdentity(Path directory, VersionFile version) {
     private static final String REPLACES = "replaces";
     private static final String TAKE_OVER = "takeOver";
     private static final String PENDING = "pending";
+    private static final String PARTNERS = "partners";
     /** A leader that runs reports a new epoch to SCM every ten seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(15);
 
@@ -74,6 +75,12 @@ record OmIdentity(Path directory, VersionFile version) {
      */
     Optional<OmServiceRow> allowTakeOver(Settings settings) {
         Optional<OmServiceRow> known = askScm(settings);
+        if (known.filter(row -> row.getPartners() != 0).isPresent()) {
+            throw ErrorCode.NOT_IMPLEMENTED.failure(
+                    "Service %s is one of several OM groups. An earlier state would free the blocks of buckets that"
+                            + " have left it since, so it can't take over. Start its present OMs, or restore a backup",
+                    known.get().getService());
+        }
         known.ifPresent(row -> update(stored -> replacing(stored, row)));
         return known;
     }
@@ -91,22 +98,21 @@ record OmIdentity(Path directory, VersionFile version) {
                         settings.get(OmSettings.SCM_INIT_WAIT),
                         security.credentials())) {
             OmClaimReply reply = calls.claim(claim(peers));
-            if (reply.getKnown().getInFamily()) {
-                throw ErrorCode.NOT_IMPLEMENTED.failure(
-                        "Service %s is one of several OM groups. An earlier state would free the blocks of buckets that"
-                                + " have left it since, so it can't take over. Start the group's present OMs",
-                        reply.getKnown().getService());
-            }
             return reply.hasKnown() ? Optional.of(reply.getKnown()) : Optional.empty();
         }
     }
 
-    /** The identity of an OM that a restore creates. It is not written yet. */
-    static OmIdentity restored(Settings settings, String clusterId) {
+    /**
+     * The identity of an OM that a restore creates. It is not written yet.
+     *
+     * @param partners the other groups that the confirmation will compare, as in {@link OmClaim}
+     */
+    static OmIdentity restored(Settings settings, String clusterId, long partners) {
         return new OmIdentity(
                 directory(settings),
                 VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.OM)
                         .with(Map.of(NODE_ID, OmPeers.of(settings).self().nodeId(), TAKE_OVER, PENDING))
+                        .with(partners == 0 ? Map.of() : Map.of(PARTNERS, Long.toString(partners)))
                         .with(Entry.BOOTSTRAP));
     }
 
@@ -117,6 +123,11 @@ record OmIdentity(Path directory, VersionFile version) {
         }
         Optional<OmServiceRow> known = askScm(settings);
         if (known.isPresent()) {
+            if ((known.get().getPartners() & ~Long.parseLong(version.more().getOrDefault(PARTNERS, "0"))) != 0) {
+                throw ErrorCode.INVALID_STATE.failure(
+                        "Buckets have moved to an OM group that this backup lacks, and could lose their blocks."
+                                + " Restore a backup that has all groups");
+            }
             onWait.accept("proof that the OMs that it replaces have stopped");
             pause(SILENCE.toMillis());
             Optional<OmServiceRow> later = askScm(settings);

@@ -4,8 +4,12 @@ import com.google.common.collect.Lists;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.kv.Cursor;
+import io.ozone.kv.Snapshot;
 import io.ozone.kv.Table;
 import io.ozone.om.command.OmStateMachine;
+import io.ozone.om.home.HomeTx;
+import io.ozone.om.home.Homes;
+import io.ozone.om.home.ServedRows;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.state.OfflineReplica;
@@ -14,6 +18,7 @@ import io.ozone.server.VersionFile;
 import io.ozone.wire.om.DeleteOpenKeysCommand;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EndBlockLeasesCommand;
+import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import java.nio.file.Path;
@@ -28,18 +33,25 @@ public final class OmRestore {
     private final OmIdentity identity;
     private final Settings settings;
 
-    /** @param service the id of the OM service in the backup */
-    public OmRestore(Settings settings, String clusterId, String service) {
-        settings.check(OmSettings.ALL);
+    /**
+     * @param service the id of the OM service in the backup
+     * @param groups as the backup has last seen them
+     */
+    public OmRestore(Settings settings, String clusterId, String service, GroupState groups) {
         this.settings = settings;
-        String own = OmPeers.of(settings).serviceId();
+        String own = serviceOf(settings);
         if (!own.equals(service)) {
             // SCM would take the restored OM for a second service, which may delete the blocks of the first.
             throw ErrorCode.CONFIGURATION.failure(
                     "The backup is of OM service '%s', but the settings name '%s'. Restore it with its own service id",
                     service, own);
         }
-        identity = OmIdentity.restored(settings, clusterId);
+        identity = OmIdentity.restored(settings, clusterId, Homes.partnersOf(groups));
+    }
+
+    public static String serviceOf(Settings settings) {
+        settings.check(OmSettings.ALL);
+        return OmPeers.of(settings).serviceId();
     }
 
     public static OfflineReplica<OmCommand, OmReply> open(Path store) {
@@ -52,6 +64,35 @@ public final class OmRestore {
 
     public VersionFile version() {
         return identity.version();
+    }
+
+    /** What the group has added to the indexes of its log, at most. */
+    public static long numberOffset(OfflineReplica<OmCommand, OmReply> replica, GroupState newest) {
+        return Math.max(Homes.stateOf(replica.store().reader()).getNumberOffset(), newest.getNumberOffset());
+    }
+
+    /**
+     * Makes the rows name all groups, also those that were added after the restored time, because the confirmation must
+     * compare them. Call it after a leap that has included the {@link #numberOffset}.
+     *
+     * @param newest as the backup has last seen them
+     */
+    public static void joinGroups(OfflineReplica<OmCommand, OmReply> replica, GroupState newest) {
+        if (newest.getFamily() == 0) {
+            return;
+        }
+        GroupState.Builder state = Homes.stateOf(replica.store().reader()).toBuilder()
+                .setName(newest.getName())
+                .setFamily(newest.getFamily())
+                .clearNumberOffset()
+                .clearOthers();
+        newest.getOthersList()
+                .forEach(group -> state.addOthers(group.toBuilder().clearReported()));
+        long revision = replica.store().applied().index();
+        replica.write(tx -> {
+            Homes.store(tx, state.build());
+            tx.put(OmTables.META, HomeTx.ROOT_REVISION, revision);
+        });
     }
 
     /**
@@ -113,7 +154,8 @@ public final class OmRestore {
 
     private static <K> List<K> keys(OfflineReplica<?, ?> replica, Table<K, ?> table) {
         List<K> keys = new ArrayList<>();
-        try (Cursor<K, ?> rows = replica.store().reader().scan(table, null, null)) {
+        try (Snapshot served = ServedRows.of(replica.store().snapshot());
+                Cursor<K, ?> rows = served.scan(table, null, null)) {
             while (rows.next()) {
                 keys.add(rows.key());
             }

@@ -234,6 +234,7 @@ public final class OmServer implements AutoCloseable {
                     .start(() -> formsGroup(configured, group, onWait), onFailure, () -> onLeading.run()));
             node.expect(configured.raftPeers());
 
+            admin.name(() -> OmFamily.furtherGroups(node));
             admin.serve(node);
             members = new GroupMembers(
                     "OM",
@@ -324,7 +325,8 @@ public final class OmServer implements AutoCloseable {
                                     service,
                                     lane.serve(service, interceptors(), node),
                                     new ConsolePassService(security),
-                                    new BackupService(node, backupConstants(configured), addresses),
+                                    new BackupService(
+                                            node, backupConstants(configured), addresses, family::confirmOthers),
                                     new RewriteService(node, work, addresses, rewriteThreads),
                                     family.service(leases, targets),
                                     withoutTokens(new LogFeedService(

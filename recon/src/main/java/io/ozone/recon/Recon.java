@@ -11,8 +11,7 @@ import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Role;
 import io.ozone.recon.api.Api;
-import io.ozone.recon.copy.NamespaceCopy;
-import io.ozone.recon.copy.OmFeed;
+import io.ozone.recon.copy.Copies;
 import io.ozone.recon.copy.WriteLoad;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.watch.CapacityHistory;
@@ -46,11 +45,11 @@ import java.util.stream.Stream;
 public final class Recon implements AutoCloseable {
     private static final Clock CLOCK = Clock.SYSTEM;
     /** One for each task that waits for another daemon, and one for the rest. */
-    private static final int TASK_THREADS = 6;
+    private static final int TASK_THREADS = 7;
 
     private final OpenParts parts = new OpenParts();
     private final CapacityHistory history;
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
     private final ScmWatch scm;
     private final List<GroupWatch> groups;
     private final Problems problems;
@@ -82,10 +81,10 @@ public final class Recon implements AutoCloseable {
 
             // What it knows.
             WriteLoad load = new WriteLoad(CLOCK);
-            namespace = parts.add(new NamespaceCopy(directory, new OmFeed(channels, oms), load, CLOCK));
+            namespace = parts.add(new Copies(directory, channels, oms, load, CLOCK, metrics));
             scm = new ScmWatch(channels, scms, new VanishedContainers(namespace, CLOCK), CLOCK);
             groups = List.of(GroupWatch.ofOm(settings, CLOCK), GroupWatch.ofScm(settings, CLOCK));
-            problems = new Problems(namespace, scm, groups, history, Deployment.guess(settings), CLOCK);
+            problems = new Problems(namespace, scm, this::allGroups, history, Deployment.guess(settings), CLOCK);
             PeriodicTasks tasks = parts.add(new PeriodicTasks("recon", TASK_THREADS, CLOCK, metrics));
             security.schedule(tasks, metrics);
             schedule(tasks, settings.get(ReconSettings.INTERVAL), channels);
@@ -93,7 +92,7 @@ public final class Recon implements AutoCloseable {
 
             // Whom it tells.
             RewriteWatch rewriter = new RewriteWatch(channels, oms, namespace);
-            Api api = new Api(namespace, load, scm, rewriter, groups, history, problems, CLOCK);
+            Api api = new Api(namespace, load, scm, rewriter, this::allGroups, history, problems, CLOCK);
             ExecutorService calls = DaemonThreads.pool("recon-calls", 4);
             parts.add(calls::shutdownNow);
             parts.add(GrpcServer.open(
@@ -132,13 +131,14 @@ public final class Recon implements AutoCloseable {
         return console.address();
     }
 
+    private List<GroupWatch> allGroups() {
+        return Stream.concat(groups.stream(), groups.getFirst().further().stream())
+                .toList();
+    }
+
     private void schedule(PeriodicTasks tasks, Duration interval, Channels channels) {
         tasks.add("problems", interval, problems::refresh);
-        tasks.add("namespace", namespace::interval, () -> {
-            if (namespace.step()) {
-                tasks.trigger("namespace");
-            }
-        });
+        namespace.schedule(tasks);
         tasks.add("blocks", interval, () -> {
             scm.refresh();
             tasks.trigger("problems");
@@ -151,7 +151,12 @@ public final class Recon implements AutoCloseable {
         });
         tasks.add("datanodes", interval, () -> problems.askDatanodes(channels));
         groups.forEach(group -> tasks.add(group.name(), interval, () -> group.refresh(channels)));
-        Stream.concat(Stream.of("namespace", "blocks"), groups.stream().map(GroupWatch::name))
+        tasks.add("OM groups", interval, () -> {
+            for (GroupWatch group : groups.getFirst().further()) {
+                group.refresh(channels);
+            }
+        });
+        Stream.concat(Stream.of("blocks"), groups.stream().map(GroupWatch::name))
                 .forEach(tasks::trigger);
     }
 

@@ -31,6 +31,7 @@ public final class AdminCommands {
                 .add(word("container", "Inspect, close and repair containers", AdminCommands::container))
                 .add(word("scm", "Manage the group of Storage Container Managers", AdminCommands::scm))
                 .add(word("om", "Manage the group of Ozone Managers", AdminCommands::om))
+                .add(word("bucket", "Move buckets between OM groups", BucketMoveCommands::group))
                 .add(word(
                         "replicationmanager", "Show, pause or resume the repair of containers", AdminCommands::repair))
                 .add(word("printTopology", "Show the datanodes of each rack", PrintTopology::new))
@@ -188,6 +189,7 @@ public final class AdminCommands {
                         "list-open-files lof list-open-keys lok",
                         "List the keys and files that are open for writing",
                         ListOpenFiles::new))
+                .add(word("group", "Add and list further groups of OMs", OmGroupCommands::group))
                 .add(word("lease", "Recover files that are open for writing", AdminCommands::lease))
                 .add(UpgradeCommand.aliases())
                 .add(absent("snapshot fetch-key updateranger prepare cancelprepare"))

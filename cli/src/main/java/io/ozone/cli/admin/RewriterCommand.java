@@ -7,19 +7,26 @@ import io.ozone.cli.Group;
 import io.ozone.cli.group.Endpoint;
 import io.ozone.cli.group.Endpoints;
 import io.ozone.client.OzoneClient;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.version.ClusterVersion;
+import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.OmRewritesGrpc;
 import io.ozone.wire.om.OmRewritesGrpc.OmRewritesBlockingStub;
 import io.ozone.wire.om.PauseRewritesCommand;
 import io.ozone.wire.om.RewriteStatus;
 import io.ozone.wire.om.RewriteStatusRequest;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /** Shows, pauses and resumes the rewriter. */
@@ -42,17 +49,42 @@ abstract class RewriterCommand extends OmAction {
     final void run(OzoneClient client) {
         // An OM of an earlier release would only answer that it knows no such call.
         ClusterVersion.requireActive("The rewriter", ClusterVersion.REWRITING, client.clusterVersion());
-        Duration timeout = settings().get(CliSettings.REQUEST_TIMEOUT);
         List<String> oms = Endpoints.om(settings(), service()).stream()
                 .map(Endpoint::address)
                 .toList();
         try (Channels channels = new Channels(ClientCredentials.of(settings()))) {
-            RewriteStatus status = new LeaderCalls(
-                            "OM", channels, oms, RetryPolicy.growing(timeout, timeout), (waited, reason) -> {})
-                    .call((channel, time) ->
-                            call(OmRewritesGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
-            output().lines(text(status), RewriterReport.fields(status));
+            RewriteStatus status = callLeader(channels, oms);
+            StringBuilder text = new StringBuilder(text(status));
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>(RewriterReport.fields(status));
+            Map<String, Object> ofGroups = new LinkedHashMap<>();
+            List<String> failures = new ArrayList<>();
+            for (OmGroup group : client.omGroups().list()) {
+                RewriteStatus own;
+                try {
+                    own = callLeader(channels, group.getAddressesList());
+                } catch (OzoneException e) {
+                    failures.add("OM group " + group.getName() + " was not reached: " + e.getMessage());
+                    continue;
+                }
+                text.append("\n\nIn OM group ")
+                        .append(group.getName())
+                        .append(":\n")
+                        .append(text(own));
+                ofGroups.put(group.getName(), RewriterReport.fields(own));
+                fields.put("otherGroups", ofGroups);
+            }
+            output().lines(text.toString(), fields);
+            if (!failures.isEmpty()) {
+                throw ErrorCode.UNREACHABLE.failure("%s", String.join(". ", failures));
+            }
         }
+    }
+
+    private RewriteStatus callLeader(Channels channels, List<String> oms) {
+        Duration timeout = settings().get(CliSettings.REQUEST_TIMEOUT);
+        return new LeaderCalls("OM", channels, oms, RetryPolicy.growing(timeout, timeout), (waited, reason) -> {})
+                .call((channel, time) ->
+                        call(OmRewritesGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
     }
 
     @Command(

@@ -13,6 +13,7 @@ import io.ozone.wire.scm.Redundancy;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What is left to do to remove a host. Making the plan checks that the cluster can do without the host.
@@ -27,14 +28,17 @@ record RemovalPlan(List<String> datanodes, List<GroupWatch> groups, boolean memb
     /** @throws OzoneException when the host must not be removed now; the message names the next step */
     static RemovalPlan of(ClusterView view, String host) {
         Redundancy redundancy = view.redundancy()
-                .filter(known ->
-                        view.groups().stream().allMatch(group -> group.leader().isPresent()))
+                .filter(known -> view.groups().stream()
+                        .filter(group -> group.concerns(host::equalsIgnoreCase))
+                        .allMatch(group -> group.leader().isPresent()))
                 .orElseThrow(() -> ErrorCode.NOT_READY.failure(
                         "A removal needs leaders of OM and SCM that run release 0.4 or later; see 'ozone status'"));
-        List<GroupWatch> groups = List.of(view.scms(), view.oms()).stream()
+        List<GroupWatch> groups = Stream.concat(
+                        Stream.of(view.scms(), view.oms()),
+                        view.groups().stream().filter(group -> !group.isOfPeers()))
                 .filter(group -> !group.votersOn(host).isEmpty())
                 .toList();
-        if (!groups.isEmpty() && view.deployment() != Deployment.NODES) {
+        if (groups.stream().anyMatch(group -> view.deployment() != Deployment.NODES || !group.isOfPeers())) {
             throw ErrorCode.UNSAFE.failure(
                     "%s runs a separate OM or SCM, which the settings of other hosts list. Remove it as"
                             + " docs/operating/membership.md says, and then repeat this command",

@@ -24,7 +24,9 @@ import java.util.function.Function;
 record StopCheck(List<String> passing, List<String> lasting) {
     static StopCheck of(ClusterView view, Machine machine, Function<RedundancyRequest, Redundancy> scm) {
         StopCheck check = new StopCheck(new ArrayList<>(), new ArrayList<>());
-        view.groups().forEach(group -> check.addGroup(view, group, machine));
+        view.groups().stream()
+                .filter(group -> group.concerns(machine::is))
+                .forEach(group -> check.addGroup(view, group, machine));
         if (view.scm().isEmpty()) {
             check.passing.add("SCM does not say where the data is");
         } else if (view.scm().get().getSafeMode().getOn()) {

@@ -73,6 +73,12 @@ abstract class ClusterAction extends Action {
                 : List.of(oms());
     }
 
+    static List<Endpoint> at(List<String> addresses) {
+        return addresses.stream()
+                .map(address -> new Endpoint(null, address, null))
+                .toList();
+    }
+
     final <T> T callLeader(
             String name, Channels channels, List<Endpoint> group, BiFunction<Channel, Duration, T> call) {
         return new LeaderCalls(

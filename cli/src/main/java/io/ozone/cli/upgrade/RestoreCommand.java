@@ -4,18 +4,24 @@ import static io.ozone.cli.Word.word;
 
 import io.ozone.cli.CliSettings;
 import io.ozone.cli.Group;
+import io.ozone.cli.group.Endpoint;
+import io.ozone.client.OmGroups;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.BackupStatusRequest;
 import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmBackupsGrpc.OmBackupsBlockingStub;
+import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.scm.AdoptContainersReply;
 import io.ozone.wire.scm.AdoptContainersRequest;
 import io.ozone.wire.scm.RestoreStatusRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,9 +34,30 @@ public abstract class RestoreCommand extends ClusterAction {
                 .add(word("confirm", "Accept the restored state, and resume writes and deletions", Confirm::new));
     }
 
-    final long restoredOm(Channels channels) {
-        return callOm(channels, stub -> stub.getBackupStatus(BackupStatusRequest.getDefaultInstance()))
-                .getRestoredMillis();
+    final BackupStatus omStatus(Channels channels, List<Endpoint> oms) {
+        return callLeader(
+                "OM",
+                channels,
+                oms,
+                (channel, time) -> OmBackupsGrpc.newBlockingStub(channel)
+                        .withDeadlineAfter(time)
+                        .getBackupStatus(BackupStatusRequest.getDefaultInstance()));
+    }
+
+    /** The restored times of the OM groups besides the root that wait for a confirmation, by their names. */
+    final Map<String, Instant> restoredGroups(Channels channels, BackupStatus root) {
+        Map<String, Instant> restored = new TreeMap<>();
+        for (OmGroup group : root.getGroups().getOthersList()) {
+            try {
+                long millis = omStatus(channels, at(group.getAddressesList())).getRestoredMillis();
+                if (millis > 0) {
+                    restored.put(OmGroups.toName(group.getName()), Instant.ofEpochMilli(millis));
+                }
+            } catch (OzoneException e) {
+                warn("OM group %s does not answer: %s".formatted(OmGroups.toName(group.getName()), e.getMessage()));
+            }
+        }
+        return restored;
     }
 
     final long restoredScm(Channels channels) {
@@ -55,12 +82,17 @@ public abstract class RestoreCommand extends ClusterAction {
     static final class Status extends RestoreCommand {
         @Override
         void run(Channels channels) {
-            long om = restoredOm(channels);
+            BackupStatus status = omStatus(channels, oms());
+            Map<String, Instant> groups = restoredGroups(channels, status);
+            long om = status.getRestoredMillis();
             long scm = restoredScm(channels);
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            fields.put("unconfirmed", om > 0 || scm > 0);
+            fields.put("unconfirmed", om > 0 || scm > 0 || !groups.isEmpty());
             fields.put("omRestoredTo", om > 0 ? Instant.ofEpochMilli(om) : null);
             fields.put("scmRestoredTo", scm > 0 ? Instant.ofEpochMilli(scm) : null);
+            if (status.hasGroups()) {
+                fields.put("omGroupsRestoredTo", groups);
+            }
             output().record(fields);
         }
     }
@@ -81,13 +113,16 @@ public abstract class RestoreCommand extends ClusterAction {
 
         @Override
         void run(Channels channels) {
-            boolean om = restoredOm(channels) > 0;
+            BackupStatus status = omStatus(channels, oms());
+            boolean om = status.getRestoredMillis() > 0
+                    || !restoredGroups(channels, status).isEmpty();
             boolean scm = restoredScm(channels) > 0;
             if (scm) {
                 adoptNewerContainers(channels);
                 callScm(channels, stub -> stub.confirmRestore(RestoreStatusRequest.getDefaultInstance()));
             }
-            if (om) {
+            // OM fails if a group that may have been restored does not answer.
+            if (om || status.hasGroups()) {
                 callOm(channels, stub -> stub.confirmRestore(BackupStatusRequest.getDefaultInstance()));
             }
             output().done(

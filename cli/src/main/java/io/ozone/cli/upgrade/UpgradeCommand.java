@@ -14,6 +14,7 @@ import io.ozone.common.settings.ReconEndpoint;
 import io.ozone.common.settings.Units;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.VersionRange;
+import io.ozone.wire.raft.FurtherGroup;
 import io.ozone.wire.raft.GroupRequest;
 import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.raft.RaftAdminGrpc;
@@ -26,9 +27,11 @@ import io.ozone.wire.scm.NodeHealth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -120,7 +123,7 @@ public abstract class UpgradeCommand extends ClusterAction {
         }
         recon(channels).ifPresent(daemons::add);
         return new Survey(
-                daemons,
+                daemons.stream().distinct().toList(),
                 daemons.stream()
                         .flatMap(daemon -> daemon.versions.stream())
                         .mapToInt(VersionRange::getHighest)
@@ -130,6 +133,7 @@ public abstract class UpgradeCommand extends ClusterAction {
     private List<Daemon> members(String role, Channels channels, List<Endpoint> endpoints) {
         List<Daemon> members = new ArrayList<>();
         int size = 0;
+        Set<FurtherGroup> further = new LinkedHashSet<>();
         List<MemberReply<GroupStatus>> replies = MemberReply.askAll(
                 channels,
                 endpoints,
@@ -142,6 +146,7 @@ public abstract class UpgradeCommand extends ClusterAction {
                 GroupStatus status = reply.await();
                 versions = Optional.of(ClusterVersion.of(status.getVersions()));
                 size = Math.max(size, status.getPeersCount());
+                further.addAll(status.getFurtherGroupsList());
             } catch (OzoneException e) {
                 if (e.code() == ErrorCode.PERMISSION_DENIED) {
                     throw e;
@@ -153,6 +158,7 @@ public abstract class UpgradeCommand extends ClusterAction {
         if (role.equals("OM") && size > endpoints.size()) {
             members.add(new Daemon(role, "(a member that the settings don't list)", Optional.empty(), true));
         }
+        further.forEach(group -> members.addAll(members(role, channels, at(group.getEndpointsList()))));
         return members;
     }
 

@@ -313,7 +313,7 @@ public final class ServiceClaim {
                         .setEpoch(epoch)
                         .addAllPredecessors(node.predecessors())
                         .setEmpty(isEmpty())
-                        .setInFamily(Homes.find(node.store().reader()).isPresent())
+                        .setPartners(Homes.partnersOf(Homes.stateOf(node.store().reader())))
                         .build();
     }
 

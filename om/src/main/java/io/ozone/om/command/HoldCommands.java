@@ -2,7 +2,6 @@ package io.ozone.om.command;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
-import io.ozone.om.home.Homes;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
@@ -18,7 +17,6 @@ final class HoldCommands {
     private HoldCommands() {}
 
     static OmReply hold(Tx tx, Stamp stamp, HoldDeletionsCommand command) {
-        Homes.requireOneGroup(tx, "Backups");
         DeletionHold wanted = command.getHold();
         long now = stamp.timeMillis();
         // Blocks that were deleted before this command may be gone already.

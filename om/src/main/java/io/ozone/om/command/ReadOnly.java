@@ -8,6 +8,7 @@ import io.ozone.om.home.Homes;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.state.Stamp;
+import io.ozone.wire.om.MoveStepCommand;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.SetReadOnlyCommand;
@@ -36,6 +37,12 @@ final class ReadOnly {
         return OmReply.getDefaultInstance();
     }
 
+    private static Refusal awaitsConfirmation() {
+        return new Refusal(
+                ErrorCode.READ_ONLY,
+                "OM was restored from a backup, and takes no writes until 'ozone admin restore confirm'");
+    }
+
     /** Refuses a command that would change what clients see, while writes are switched off. */
     static void check(Tx tx, Stamp stamp, OmCommand command) {
         switch (command.getCommandCase()) {
@@ -57,11 +64,19 @@ final class ReadOnly {
                     RELEASE_HOLD,
                     LIMIT_HOLDS,
                     PAUSE_REWRITES,
-                    MOVE_STEP,
+                    ADD_GROUP,
+                    JOIN_ROOT,
                     REPORT_BUCKETS,
                     ROOT_NEWS,
                     CONFIRM_RESTORE -> {
                 return;
+            }
+            case MOVE_STEP -> {
+                // The restored rows may not fit those of the other groups. The confirmation gives moves up.
+                if (tx.contains(OmTables.META, OmTables.RESTORED)
+                        && command.getMoveStep().getStep() != MoveStepCommand.Step.DECIDE) {
+                    throw awaitsConfirmation();
+                }
             }
             default -> {
                 // A stolen secret, also one that a restore has revived, must be revoked before it can write again.
@@ -73,9 +88,7 @@ final class ReadOnly {
                     return;
                 }
                 if (tx.contains(OmTables.META, OmTables.RESTORED) && !command.hasSetS3Secret()) {
-                    throw new Refusal(
-                            ErrorCode.READ_ONLY,
-                            "OM was restored from a backup, and takes no writes until 'ozone admin restore confirm'");
+                    throw awaitsConfirmation();
                 }
                 if (tx.contains(OmTables.META, OmTables.READ_ONLY)) {
                     throw new Refusal(

@@ -4,6 +4,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.background.Proposals;
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.Move;
@@ -44,7 +45,8 @@ public final class BucketMoves implements PeriodicTasks.Task {
         }
         try (Snapshot rows = proposals.rows();
                 Cursor<String, Move> moves = rows.scan(OmTables.MOVES, null, null)) {
-            while (moves.next()) {
+            // A restored root may have moves that the other groups have long ended.
+            while (DeletionHolds.restoredMillis(rows) == 0 && moves.next()) {
                 Move move = moves.value();
                 if (running.add(move.getBucket())) {
                     threads.execute(() -> resume(move));

@@ -1,11 +1,8 @@
 package io.ozone.om.group;
 
 import io.ozone.common.time.Clock;
-import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.om.home.Homes;
-import io.ozone.om.state.OmTables;
-import io.ozone.wire.om.Bucket;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -54,6 +51,7 @@ public final class Placement {
         Stream<String> running = heardNanos.entrySet().stream()
                 .filter(heard -> now - heard.getValue() < SILENCE_NANOS)
                 .map(Map.Entry::getKey)
+                .filter(group -> Homes.findBackupWithout(stored, group).isEmpty())
                 .sorted();
         String chosen = Stream.concat(Stream.of(Homes.ROOT), running)
                 .min(Comparator.comparing(
@@ -66,11 +64,7 @@ public final class Placement {
 
     private void count(Reader stored) {
         loads.clear();
-        try (Cursor<String, Bucket> buckets = stored.scan(OmTables.BUCKETS, null, null)) {
-            while (buckets.next()) {
-                String group = Homes.homeOf(stored, buckets.key()).getRoute().getGroup();
-                loads.merge(group, new Load(buckets.value().getUsedNamespace(), 1), Load::plus);
-            }
-        }
+        Homes.loads(stored)
+                .forEach(load -> loads.put(load.getGroup().getName(), new Load(load.getKeys(), load.getBuckets())));
     }
 }

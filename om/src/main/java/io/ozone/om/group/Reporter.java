@@ -9,9 +9,11 @@ import io.ozone.om.background.Proposals;
 import io.ozone.om.command.group.BucketReports;
 import io.ozone.om.home.Homes;
 import io.ozone.om.home.StoredRows;
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.CommandLog;
 import io.ozone.server.PeriodicTasks;
+import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.Home;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
@@ -54,7 +56,11 @@ public final class Reporter implements PeriodicTasks.Task {
 
     @Override
     public void run() throws InterruptedException {
-        if (!node.isLeader() || Homes.stateOf(node.store().reader()).getName().equals(Homes.ROOT)) {
+        Reader rows = node.store().reader();
+        // A restore may be given up, and the root can't undo the deletion of a bucket.
+        if (!node.isLeader()
+                || Homes.stateOf(rows).getName().equals(Homes.ROOT)
+                || DeletionHolds.restoredMillis(rows) > 0) {
             taken.clear();
             return;
         }
@@ -71,7 +77,9 @@ public final class Reporter implements PeriodicTasks.Task {
             news.getDeferredList().forEach(taken::remove);
             learn(news);
         } catch (OzoneException e) {
-            if (e.code().retry() == ErrorCode.Retry.NEVER) {
+            // The root may return with an earlier state.
+            taken.clear();
+            if (e.code().retry() == ErrorCode.Retry.NEVER && e.code() != ErrorCode.READ_ONLY) {
                 throw e;
             }
             LOG.debug("The root group gets the next report: {}", e.getMessage());
@@ -100,6 +108,10 @@ public final class Reporter implements PeriodicTasks.Task {
             report.getGroupBuilder()
                     .setName(name)
                     .addAllAddresses(groups.ownAddresses())
+                    .addAllBackups(DeletionHolds.all(rows).stream()
+                            .filter(hold -> hold.getBackedUpMillis() > 0)
+                            .map(DeletionHold::getId)
+                            .toList())
                     .setReported(rows.applied().index());
             for (int bytes = 0; bytes < mostBytes && homes.next(); ) {
                 Home home = homes.value();

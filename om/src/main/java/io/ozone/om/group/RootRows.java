@@ -38,6 +38,7 @@ public final class RootRows {
     private static final long CONFIRMED_AFTER_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final int MOST_ANSWERS = 100_000;
+    private static final String ROOT_RESTORED = "#ROOT_RESTORED";
     private static final GroupRowsRequest REVISION = GroupRowsRequest.getDefaultInstance();
 
     /** @param askedNanos when the latest question was sent whose answer had this revision */
@@ -66,6 +67,11 @@ public final class RootRows {
     /** As {@link #addTo(Reader)}. */
     public Snapshot addTo(Snapshot own) {
         return new JoinedSnapshot(own, new Joined(own, latest));
+    }
+
+    /** @param joined from {@link #addTo(Reader)}, in a group that is not the root */
+    public static boolean awaitsConfirmation(Reader joined) {
+        return joined.contains(OmTables.META, ROOT_RESTORED);
     }
 
     private List<StoredRow> find(Revision revision, long age, Table<?, ?> table, String key, boolean isPrefix) {
@@ -143,6 +149,11 @@ public final class RootRows {
         public <K, V> Optional<V> get(Table<K, V> table, K key) {
             if (OmTables.BUCKET_CONFIGURATIONS.equals(table)) {
                 return (Optional<V>) configurations.get(own, (String) key);
+            }
+            if (OmTables.META.equals(table) && ROOT_RESTORED.equals(key)) {
+                return StoredRows.valueOf(
+                        table,
+                        find(revision, age, table, OmTables.RESTORED, false).getFirst());
             }
             Optional<V> found = own.get(table, key);
             // A name without a bucket here may be a link.

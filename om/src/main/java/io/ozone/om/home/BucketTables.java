@@ -27,8 +27,9 @@ public final class BucketTables {
             OmTables.DELETED_DIRECTORIES,
             OmTables.REWRITES,
             OmTables.REWRITE_BACKLOGS,
-            OmTables.UPLOADS,
+            // Recon needs the upload of each part that is dropped.
             OmTables.PARTS,
+            OmTables.UPLOADS,
             OmTables.OPEN_KEYS,
             OmTables.FILE_CLAIMS,
             OmTables.DIRECTORY_PATHS);

@@ -88,7 +88,7 @@ public record HomeTx(Tx tx, Homes homes, Stamp stamp, OmCommand command) impleme
     private void beforeChange(Table<?, ?> table, Object key, boolean isLink) {
         BucketTables.bucketOf(table, key)
                 .ifPresent(bucket -> MoveLog.beforeChange(tx, homes, bucket, table, (String) key));
-        if (isLink || BucketTables.isOfRoot(table)) {
+        if (isLink || BucketTables.isOfRoot(table) || OmTables.RESTORED.equals(key)) {
             tx.put(OmTables.META, ROOT_REVISION, stamp.index());
         }
     }

@@ -1,18 +1,27 @@
 package io.ozone.om.home;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.GroupLoad;
 import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.Home;
 import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.Route;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Says which buckets this group serves. It remembers what it has read, so it suits one command or one moment. */
@@ -58,16 +67,57 @@ public final class Homes {
                 .findFirst();
     }
 
+    /** The other groups that a restore of this one must know, as in {@code OmClaim}. */
+    public static long partnersOf(GroupState state) {
+        return IntStream.range(0, state.getOthersCount())
+                .filter(position ->
+                        state.getOthers(position).getUsed() || !state.getName().equals(ROOT))
+                .mapToLong(position -> 1L << position)
+                .sum();
+    }
+
     /** For messages. */
     public static String describe(String group) {
         return group.equals(ROOT) ? "the root group" : "group " + group;
     }
 
-    /** For what would miss the buckets of other groups. */
-    public static void requireOneGroup(Reader stored, String what) {
-        if (find(stored).isPresent()) {
-            throw new Refusal(ErrorCode.NOT_IMPLEMENTED, what + " are not implemented for several OM groups");
+    /**
+     * At the root: a backup that has no checkpoint of the group. The group must get no bucket then, because it would
+     * free blocks that the backup needs.
+     */
+    public static Optional<String> findBackupWithout(Reader stored, String name) {
+        return findGroup(stateOf(stored), name)
+                .flatMap(group -> DeletionHolds.all(stored).stream()
+                        .map(DeletionHold::getId)
+                        .filter(id -> !group.getBackupsList().contains(id))
+                        .findFirst());
+    }
+
+    /** At the root, whose own load comes first. It reads the rows of all buckets. */
+    public static List<GroupLoad> loads(Reader stored) {
+        Map<String, GroupLoad.Builder> loads = new LinkedHashMap<>();
+        loads.put(ROOT, GroupLoad.newBuilder());
+        stateOf(stored)
+                .getOthersList()
+                .forEach(group ->
+                        loads.put(group.getName(), GroupLoad.newBuilder().setGroup(group)));
+        try (Cursor<String, Bucket> buckets = stored.scan(OmTables.BUCKETS, null, null)) {
+            while (buckets.next()) {
+                long keys = buckets.value().getUsedNamespace();
+                loads.computeIfPresent(
+                        homeOf(stored, buckets.key()).getRoute().getGroup(),
+                        (_, load) -> load.setBuckets(load.getBuckets() + 1).setKeys(load.getKeys() + keys));
+            }
         }
+        return loads.values().stream().map(GroupLoad.Builder::build).toList();
+    }
+
+    /** For a command that needs the root, and was sent to the group with this state. */
+    public static OzoneException notRoot(GroupState state) {
+        return ErrorCode.CONFIGURATION.failure(
+                "These OMs are group %s. Give the command the OMs of the root group, which are at %s",
+                state.getName(),
+                String.join(",", findGroup(state, ROOT).orElseThrow().getAddressesList()));
     }
 
     public GroupState state() {

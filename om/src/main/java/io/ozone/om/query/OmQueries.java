@@ -70,6 +70,7 @@ public final class OmQueries {
         on(QueryCase.LIST_ROWS, OmQuery::getListRows, SiteQueries::rows);
         on(QueryCase.GET_SETTINGS, OmQuery::getGetSettings, SiteQueries::settings);
         on(QueryCase.FIND_BUCKET, OmQuery::getFindBucket, FindBucket::answer);
+        on(QueryCase.LIST_GROUPS, OmQuery::getListGroups, ListGroups::answer);
         on(QueryCase.SERVICE_LIST, OmQuery::getServiceList, new ServiceList(services)::answer);
     }
 
@@ -92,6 +93,7 @@ public final class OmQueries {
         return switch (query.getQueryCase()) {
             case LIST_VOLUMES, LIST_BUCKETS, LIST_KEYS, LIST_KEY_VERSIONS, LIST_MULTIPART_UPLOADS, LIST_PARTS -> true;
             case GET_BUCKET_ACCESS, LIST_DIRECTORY, LIST_OPEN_FILES, LIST_SNAPSHOTS, LIST_CHANGES, PLAN_RESTORE -> true;
+            case LIST_GROUPS -> true;
             case CHECK_ENTRIES, EXPLAIN_ACCESS, PLAN_UNIFICATION, PLAN_REWRITE, GET_BUCKET_REWRITE -> true;
             case GET_S3_SECRET, READ_IDENTITIES, GET_PRINCIPAL, LIST_OWNER_QUOTAS, LIST_MIRRORS, LIST_REMOTES -> true;
             case LIST_ROWS, GET_SETTINGS, GET_SETTLED_KEYS -> true;

@@ -238,6 +238,7 @@ final class Rules {
         on(QueryCase.GET_SPACE, Who.EVERYBODY);
         on(QueryCase.GET_READ_ONLY, Who.EVERYBODY);
         on(QueryCase.FIND_BUCKET, Who.EVERYBODY);
+        on(QueryCase.LIST_GROUPS, Who.READING_ADMINISTRATORS);
         on(QueryCase.SERVICE_LIST, Who.EVERYBODY);
     }
 

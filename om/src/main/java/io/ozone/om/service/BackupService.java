@@ -4,7 +4,10 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
+import io.ozone.kv.Snapshot;
+import io.ozone.om.home.Homes;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.RaftNode;
@@ -15,6 +18,7 @@ import io.ozone.wire.om.ConfirmRestoreCommand;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.FreeOrphansRequest;
 import io.ozone.wire.om.HoldDeletionsCommand;
+import io.ozone.wire.om.Move;
 import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
@@ -32,13 +36,22 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
     private final RaftNode<OmCommand, OmReply> node;
     private final BackupStatus constants;
     private final Map<String, String> addressOfPeer;
+    private final Supplier<CompletableFuture<Void>> confirmOthers;
     /** With a client id, a command's time is in the reply cache, so a restarted OM never stamps an earlier one. */
     private final ByteString clientId = randomId();
 
     private final AtomicLong calls = new AtomicLong();
 
-    /** @param constants the fields of the status that don't come from rows */
-    public BackupService(RaftNode<OmCommand, OmReply> node, BackupStatus constants, Map<String, String> addressOfPeer) {
+    /**
+     * @param constants the fields of the status that don't come from rows
+     * @param confirmOthers for the restores of the other groups
+     */
+    public BackupService(
+            RaftNode<OmCommand, OmReply> node,
+            BackupStatus constants,
+            Map<String, String> addressOfPeer,
+            Supplier<CompletableFuture<Void>> confirmOthers) {
+        this.confirmOthers = confirmOthers;
         this.node = node;
         this.constants = constants;
         this.addressOfPeer = addressOfPeer;
@@ -69,9 +82,14 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
 
     @Override
     public void confirmRestore(BackupStatusRequest request, StreamObserver<BackupStatus> observer) {
-        answer(
-                observer,
-                () -> submit(OmCommand.newBuilder().setConfirmRestore(ConfirmRestoreCommand.getDefaultInstance())));
+        answer(observer, () -> {
+            // Only this thread knows the caller.
+            DelegationTokens.refuseAfterRestore(node.store().reader());
+            return node.readBarrier()
+                    .thenCompose(_ -> confirmOthers.get())
+                    .thenCompose(_ -> submit(
+                            OmCommand.newBuilder().setConfirmRestore(ConfirmRestoreCommand.getDefaultInstance())));
+        });
     }
 
     @Override
@@ -112,14 +130,32 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
     }
 
     private BackupStatus status() {
-        Reader rows = node.store().reader();
+        try (Snapshot rows = node.store().snapshot()) {
+            BackupStatus.Builder status = statusOf(rows);
+            Homes.find(rows).ifPresent(homes -> status.setGroups(homes.state()).setHandedOver(handedOver(rows)));
+            return status.build();
+        }
+    }
+
+    private static String handedOver(Reader rows) {
+        try (Cursor<String, Move> moves = rows.scan(OmTables.MOVES, null, null)) {
+            while (moves.next()) {
+                if (moves.value().hasOwner()
+                        && moves.value().getOwner().equals(moves.value().getTarget())) {
+                    return moves.key();
+                }
+            }
+        }
+        return "";
+    }
+
+    private BackupStatus.Builder statusOf(Reader rows) {
         return constants.toBuilder()
                 .addAllHolds(DeletionHolds.all(rows))
                 .setRestoredMillis(DeletionHolds.restoredMillis(rows))
                 .setReadOnly(rows.contains(OmTables.META, OmTables.READ_ONLY))
                 .setTimeMillis(node.timeMillis())
-                .setClusterVersion(node.version())
-                .build();
+                .setClusterVersion(node.version());
     }
 
     private static ByteString randomId() {

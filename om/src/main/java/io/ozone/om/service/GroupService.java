@@ -11,19 +11,26 @@ import io.ozone.om.admission.NotificationTargets;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.command.group.BucketReports;
 import io.ozone.om.command.group.MovedRows;
+import io.ozone.om.group.Confirmation;
 import io.ozone.om.group.OtherGroups;
 import io.ozone.om.home.BucketTables;
 import io.ozone.om.home.HomeTx;
 import io.ozone.om.home.Homes;
 import io.ozone.om.home.StoredRows;
 import io.ozone.om.state.Counters;
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.CommandLog;
 import io.ozone.wire.om.Addressee;
+import io.ozone.wire.om.ConfirmGroupRequest;
+import io.ozone.wire.om.ConfirmRestoreCommand;
 import io.ozone.wire.om.GroupRowsReply;
 import io.ozone.wire.om.GroupRowsRequest;
+import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.Home;
+import io.ozone.wire.om.HomesPage;
+import io.ozone.wire.om.HomesRequest;
 import io.ozone.wire.om.LastPage;
 import io.ozone.wire.om.MovePage;
 import io.ozone.wire.om.MovePageRequest;
@@ -144,14 +151,20 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
     @Override
     public void reportBuckets(ReportBucketsRequest request, StreamObserver<RootNews> observer) {
         answer(observer, request.getTo(), () -> {
+            // The refusal makes the group send all of its rows again.
+            if (DeletionHolds.restoredMillis(node.store().reader()) > 0) {
+                throw ErrorCode.READ_ONLY.failure("The root group waits for 'ozone admin restore confirm'");
+            }
             ReportBucketsCommand report = request.getCommand();
             boolean hasNews = report.getBucketsCount() > 0
                     || Homes.findGroup(
                                     Homes.stateOf(node.store().reader()),
                                     report.getGroup().getName())
                             .filter(known -> known.getReported() != 0
-                                    && known.getAddressesList()
-                                            .equals(report.getGroup().getAddressesList()))
+                                    && known.equals(report.getGroup().toBuilder()
+                                            .setReported(known.getReported())
+                                            .setUsed(known.getUsed())
+                                            .build()))
                             .isEmpty();
             RootNews news = hasNews
                     ? submit(OmCommand.newBuilder().setReportBuckets(report)).getRootNews()
@@ -184,6 +197,31 @@ public final class GroupService extends OmGroupsGrpc.OmGroupsImplBase {
                 }
                 return reply.build();
             }
+        });
+    }
+
+    @Override
+    public void readHomes(HomesRequest request, StreamObserver<HomesPage> observer) {
+        answer(observer, request.getTo(), () -> {
+            try (Snapshot rows = node.store().snapshot()) {
+                return Confirmation.pageOf(rows, request.getAfter(), means.pageBytes);
+            }
+        });
+    }
+
+    @Override
+    public void confirmGroup(ConfirmGroupRequest request, StreamObserver<GroupState> observer) {
+        answer(observer, request.getTo(), () -> {
+            long restoredAt = Confirmation.restoredAtMillis(node.store().reader());
+            if (restoredAt != 0) {
+                if (restoredAt != request.getRestoredAtMillis()) {
+                    throw ErrorCode.INVALID_STATE.failure(
+                            "Group %s was restored during the confirmation; repeat the command",
+                            request.getTo().getGroup());
+                }
+                submit(OmCommand.newBuilder().setConfirmRestore(ConfirmRestoreCommand.getDefaultInstance()));
+            }
+            return Homes.stateOf(node.store().reader());
         });
     }
 

@@ -5,6 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.peers.BucketCalls;
 import io.ozone.kv.Reader;
+import io.ozone.om.group.RootRows;
 import io.ozone.om.home.Homes;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.LookupPending;
@@ -52,6 +53,14 @@ final class HomeCheck {
     static void require(Reader rows, OmCommand command) {
         Route route = command.hasRoute() ? command.getRoute() : null;
         require(rows, route, command.getCommandCase(), () -> BucketLinks.follow(rows, command));
+        // The root's restore may have revived revoked secrets.
+        if (!Homes.stateOf(rows).getName().equals(Homes.ROOT)
+                && !OF_EACH_GROUP.contains(command.getCommandCase())
+                && RootRows.awaitsConfirmation(rows)) {
+            throw new Refusal(
+                    ErrorCode.READ_ONLY,
+                    "The root group was restored, and no group takes writes until 'ozone admin restore confirm'");
+        }
     }
 
     /** @throws Refusal WRONG_GROUP */

@@ -11,12 +11,14 @@ import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
 import io.ozone.raft.ratis.StagedChange;
 import io.ozone.wire.raft.AddPeerRequest;
+import io.ozone.wire.raft.FurtherGroup;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupRequest;
 import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.raft.RaftAdminGrpc.RaftAdminImplBase;
 import io.ozone.wire.raft.RemovePeerRequest;
 import io.ozone.wire.raft.TransferLeadershipRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,6 +45,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     private final ThreadPoolExecutor changes;
 
     private volatile RaftNode<?, ?> node;
+    private volatile Supplier<List<FurtherGroup>> furtherGroups = List::of;
 
     /**
      * @param endpointOf host:port of this service at a peer; empty when this peer's settings do not list the peer
@@ -70,6 +73,11 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
         node = started;
     }
 
+    /** Whoever looks at this group's members then also finds those of the other groups. */
+    public void name(Supplier<List<FurtherGroup>> groups) {
+        furtherGroups = groups;
+    }
+
     /** host:port of this service at the leader; empty when the leader is not known. */
     public Optional<String> leaderAddress() {
         RaftNode<?, ?> current = node;
@@ -79,7 +87,11 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     @Override
     public void getGroup(GroupRequest request, StreamObserver<GroupStatus> observer) {
         try {
-            Rpc.reply(observer, status());
+            Rpc.reply(
+                    observer,
+                    status().toBuilder()
+                            .addAllFurtherGroups(furtherGroups.get())
+                            .build());
         } catch (RuntimeException e) {
             Rpc.fail(observer, e);
         }

@@ -3,7 +3,7 @@ package io.ozone.recon.api;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.Directories;
-import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.copy.Copies;
 import io.ozone.recon.copy.WriteLoad;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
@@ -26,11 +26,11 @@ final class ActivityRoutes {
             Parameter.flag("includeFso", true, "Keys of buckets with directories");
     private static final Parameter<Boolean> FLAT = Parameter.flag("includeNonFso", true, "Keys of other buckets");
 
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
     private final WriteLoad load;
     private final ScmWatch scm;
 
-    ActivityRoutes(NamespaceCopy namespace, WriteLoad load, ScmWatch scm) {
+    ActivityRoutes(Copies namespace, WriteLoad load, ScmWatch scm) {
         this.namespace = namespace;
         this.load = load;
         this.scm = scm;

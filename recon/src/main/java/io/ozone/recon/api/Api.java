@@ -2,7 +2,7 @@ package io.ozone.recon.api;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
-import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.copy.Copies;
 import io.ozone.recon.copy.WriteLoad;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.watch.CapacityHistory;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,11 +28,11 @@ public final class Api {
     private final List<Route<?>> routes;
 
     public Api(
-            NamespaceCopy namespace,
+            Copies namespace,
             WriteLoad load,
             ScmWatch scm,
             RewriteWatch rewriter,
-            List<GroupWatch> groups,
+            Supplier<List<GroupWatch>> groups,
             CapacityHistory history,
             Problems problems,
             Clock clock) {

@@ -2,7 +2,7 @@ package io.ozone.recon.api;
 
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.copy.Copies;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
 import io.ozone.wire.om.Bucket;
@@ -19,9 +19,9 @@ final class BucketRoutes {
     private static final Parameter<String> PREFIX =
             Parameter.text("startPrefix", "", "Only buckets whose path, /volume/bucket, begins so");
 
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
 
-    BucketRoutes(NamespaceCopy namespace) {
+    BucketRoutes(Copies namespace) {
         this.namespace = namespace;
     }
 

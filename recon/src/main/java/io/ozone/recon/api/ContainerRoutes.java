@@ -10,7 +10,7 @@ import io.ozone.kv.Table;
 import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.tree.Directories;
-import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.copy.Copies;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
 import io.ozone.recon.watch.ScmWatch;
@@ -50,10 +50,10 @@ final class ContainerRoutes {
     private static final Parameter<Boolean> LOST =
             Parameter.flag("lost", false, "Only those with a block that could not be computed from its shards");
 
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
     private final ScmWatch scm;
 
-    ContainerRoutes(NamespaceCopy namespace, ScmWatch scm) {
+    ContainerRoutes(Copies namespace, ScmWatch scm) {
         this.namespace = namespace;
         this.scm = scm;
     }

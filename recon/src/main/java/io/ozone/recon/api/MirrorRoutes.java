@@ -1,7 +1,7 @@
 package io.ozone.recon.api;
 
 import io.ozone.om.state.OmTables;
-import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.copy.Copies;
 import io.ozone.server.status.MirrorHealth;
 import io.ozone.wire.om.Mirror;
 import java.util.List;
@@ -11,9 +11,9 @@ import org.jspecify.annotations.NullMarked;
 /** The buckets that follow another store. */
 @NullMarked
 final class MirrorRoutes {
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
 
-    MirrorRoutes(NamespaceCopy namespace) {
+    MirrorRoutes(Copies namespace) {
         this.namespace = namespace;
     }
 

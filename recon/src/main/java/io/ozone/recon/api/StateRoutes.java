@@ -4,6 +4,7 @@ import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.state.DeletionHolds;
+import io.ozone.recon.copy.Copies;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.sums.NamespaceView;
@@ -21,22 +22,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The cluster as a whole. */
 final class StateRoutes {
     private static final Parameter<Long> DAYS = Parameter.number("days", 90, "How far back; at most 3650");
 
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
     private final ScmWatch scm;
-    private final List<GroupWatch> groups;
+    private final Supplier<List<GroupWatch>> groups;
     private final CapacityHistory history;
     private final Problems problems;
     private final Clock clock;
 
     StateRoutes(
-            NamespaceCopy namespace,
+            Copies namespace,
             ScmWatch scm,
-            List<GroupWatch> groups,
+            Supplier<List<GroupWatch>> groups,
             CapacityHistory history,
             Problems problems,
             Clock clock) {
@@ -159,7 +161,7 @@ final class StateRoutes {
     record GroupInfo(String name, List<GroupWatch.Member> members) {}
 
     private GroupInfo[] groups() {
-        return groups.stream()
+        return groups.get().stream()
                 .map(group -> new GroupInfo(group.name(), group.members()))
                 .toArray(GroupInfo[]::new);
     }
@@ -168,7 +170,8 @@ final class StateRoutes {
 
     private ClusterVersions versions() {
         return new ClusterVersions(
-                DaemonVersions.of("Recon", "", ClusterVersion.report(0)), DaemonVersions.all(groups, scm.datanodes()));
+                DaemonVersions.of("Recon", "", ClusterVersion.report(0)),
+                DaemonVersions.all(groups.get(), scm.datanodes()));
     }
 
     record BackupState(

@@ -2,7 +2,7 @@ package io.ozone.recon.api;
 
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
-import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.copy.Copies;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.NamespaceView.Directory;
 import io.ozone.recon.sums.Source;
@@ -28,9 +28,9 @@ final class UsageRoutes {
     private static final Parameter<Boolean> SORT =
             Parameter.flag("sortSubPaths", true, "Without effect: the largest always come first");
 
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
 
-    UsageRoutes(NamespaceCopy namespace) {
+    UsageRoutes(Copies namespace) {
         this.namespace = namespace;
     }
 

@@ -12,9 +12,9 @@ import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.om.command.OmStateMachine;
 import io.ozone.raft.state.Replica;
 import io.ozone.raft.storage.StoreFiles;
-import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.SumTables;
 import io.ozone.recon.sums.SummingStore;
+import io.ozone.wire.om.MoveStepCommand;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.raft.CheckpointFiles;
@@ -25,8 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +66,7 @@ public final class NamespaceCopy implements AutoCloseable {
     /** When the copy last got entries, or could not follow the log. */
     private volatile long busyNanos;
 
+    private volatile long settledMillis;
     private long resumeNanos;
     private boolean closed;
 
@@ -101,25 +100,22 @@ public final class NamespaceCopy implements AutoCloseable {
         return status;
     }
 
-    /** @throws OzoneException NOT_READY, with the reason, while there is no whole copy */
-    public <T> T read(Function<NamespaceView, T> query) {
+    /** A copy of another group that is current as of this time has each bucket that this copy has seen leave. */
+    long settledMillis() {
+        return settledMillis;
+    }
+
+    /**
+     * Of this group alone. The caller closes it.
+     *
+     * @throws OzoneException NOT_READY, with the reason, while there is no whole copy
+     */
+    public Snapshot snapshot() {
         ReplicatedStore current = store;
         if (current == null || status.index < 0) {
             throw ErrorCode.NOT_READY.failure("%s", status.obstacle);
         }
-        try (Snapshot rows = current.snapshot()) {
-            return query.apply(new NamespaceView(rows));
-        }
-    }
-
-    /** For answers that are of use without the namespace; empty while it can't be read. */
-    public <T> Optional<T> tryRead(Function<NamespaceView, T> query) {
-        try {
-            return Optional.of(read(query));
-        } catch (OzoneException e) {
-            LOG.debug("The namespace can't be read", e);
-            return Optional.empty();
-        }
+        return current.snapshot();
     }
 
     /**
@@ -163,6 +159,7 @@ public final class NamespaceCopy implements AutoCloseable {
                 directory,
                 replica.schema(),
                 ReplicatedStoreOptions.writeThrough().withStore(StoreOptions.forLargeStore()));
+        settledMillis = clock.millis();
         replica.use(new SummingStore(store));
         status = new Status(replica.store().applied().index(), replica.lastTimeMillis(), status.obstacle);
     }
@@ -192,7 +189,14 @@ public final class NamespaceCopy implements AutoCloseable {
 
     private void apply(List<CommittedEntry> entries) {
         for (CommittedEntry entry : entries) {
-            replica.apply(entry).forEach(command -> load.add(entry.getTimeMillis(), command));
+            for (OmCommand command : replica.apply(entry)) {
+                load.add(entry.getTimeMillis(), command);
+                MoveStepCommand step = command.getMoveStep();
+                if (step.getStep() == MoveStepCommand.Step.SETTLE
+                        && !step.getMove().getIsPlacement()) {
+                    settledMillis = clock.millis();
+                }
+            }
             busyNanos = clock.nanos();
         }
         replica.store().publish();

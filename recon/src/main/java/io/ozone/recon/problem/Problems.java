@@ -5,6 +5,7 @@ import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
+import io.ozone.recon.copy.Copies;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.watch.CapacityHistory;
 import io.ozone.recon.watch.ScmWatch;
@@ -28,14 +29,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** All that is wrong now, in the order of damage. What Recon can't see is a problem too. */
 public final class Problems {
     private static final Duration OLD = Duration.ofMinutes(1);
 
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
     private final ScmWatch scm;
-    private final List<GroupWatch> groups;
+    private final Supplier<List<GroupWatch>> groups;
     private final DatanodeWatch datanodes;
     private final CapacityHistory history;
     private final Clock clock;
@@ -48,9 +50,9 @@ public final class Problems {
     public record Noticed(Problem problem, long sinceMillis) {}
 
     public Problems(
-            NamespaceCopy namespace,
+            Copies namespace,
             ScmWatch scm,
-            List<GroupWatch> groups,
+            Supplier<List<GroupWatch>> groups,
             CapacityHistory history,
             Deployment guess,
             Clock clock) {
@@ -83,7 +85,7 @@ public final class Problems {
         long now = clock.millis();
         ScmWatch.Status status = scm.status();
         ClusterView view = new ClusterView(
-                groups,
+                groups.get(),
                 status.overview(),
                 scm.datanodes(),
                 datanodes.seen(),

@@ -76,6 +76,10 @@ final class DirectorySums {
         add(parent, node.tally.amount(), sign);
     }
 
+    boolean isLinked(String id) {
+        return !node(id).parent.isEmpty();
+    }
+
     /** As {@link #link}, for one that is neither volume nor bucket. */
     void linkDirectory(String id, String parent, String name, int sign) {
         link(id, parent, name, sign);

@@ -4,7 +4,6 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
-import io.ozone.om.home.Homes;
 import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.BucketLinks;
@@ -33,12 +32,18 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads OM's rows and their sums as of one log entry. No method reads more than one container's keys. */
 public final class NamespaceView {
     private static final int MOST_COUNTED_HOLDERS = 1000;
 
     private final Reader rows;
+
+    private final List<Reader> copies;
+
+    /** Why keys may be missing; empty = none are. */
+    private final String gap;
 
     /** A directory, prefix, bucket, volume or the root, with all that is below it. */
     public record Directory(String id, String path, Amount amount) {
@@ -64,20 +69,43 @@ public final class NamespaceView {
 
     /** @throws io.ozone.common.error.OzoneException NOT_READY during the first count, when sums would be too low */
     public NamespaceView(Reader rows) {
-        this.rows = rows;
-        CopyProgress progress =
-                rows.get(SumTables.PROGRESS, SumTables.PROGRESS_ROW).orElse(CopyProgress.getDefaultInstance());
-        if (!SummingStore.isComplete(progress)) {
-            throw ErrorCode.NOT_READY.failure(
-                    "Recon is counting the namespace: %,d rows so far", progress.getCountedRows());
+        this(rows, Map.of(), "");
+    }
+
+    /**
+     * @param others the copies of the further OM groups, by their names
+     * @param lag why a copy may lack keys that another has dropped; empty = all follow their logs
+     */
+    public NamespaceView(Reader root, Map<String, ? extends Reader> others, String lag) {
+        this.rows = others.isEmpty() ? root : new RowsOfGroups(root, others);
+        String found = lag;
+        copies =
+                Stream.<Reader>concat(Stream.of(root), others.values().stream()).toList();
+        for (Reader copy : copies) {
+            CopyProgress progress =
+                    copy.get(SumTables.PROGRESS, SumTables.PROGRESS_ROW).orElse(CopyProgress.getDefaultInstance());
+            if (!SummingStore.isComplete(progress)) {
+                throw ErrorCode.NOT_READY.failure(
+                        "Recon is counting the namespace: %,d rows so far", progress.getCountedRows());
+            }
+            Map.Entry<String, CopyProgress> moved =
+                    new ArrivingBuckets(copy).findUncounted().orElse(null);
+            if (moved != null) {
+                found = "Recon is counting the moved bucket %s: %,d rows so far"
+                        .formatted(moved.getKey(), moved.getValue().getCountedRows());
+                // A new bucket, which moves too, is counted within a moment.
+                if (moved.getValue().getCountedRows() > 0) {
+                    throw ErrorCode.NOT_READY.failure("%s", found);
+                }
+            }
         }
+        this.gap = found;
     }
 
     /** For an answer that must miss no key, because an operator may give up a container without keys. */
     public NamespaceView whole() {
-        if (Homes.find(rows).isPresent()) {
-            throw ErrorCode.NOT_IMPLEMENTED.failure(
-                    "Recon knows only the keys of the root, and not of the other OM groups");
+        if (!gap.isEmpty()) {
+            throw ErrorCode.NOT_READY.failure("%s", gap);
         }
         return this;
     }
@@ -164,6 +192,12 @@ public final class NamespaceView {
      * container are counted, and the figures of a large one can be too low.
      */
     public Amount inContainer(long id) {
+        if (copies.size() > 1) {
+            // The target of a move has the forwards of a bucket before it has counted the rows that they concern.
+            Tally sum = new Tally(Amount.getDefaultInstance());
+            copies.forEach(copy -> sum.add(new NamespaceView(copy).inContainer(id), 1));
+            return sum.amount();
+        }
         Amount named = total(SumTables.container(id));
         Amount forwarded = total(SumTables.forwardedFrom(id));
         if (forwarded.getCount() == 0) {

@@ -2,6 +2,7 @@ package io.ozone.recon.sums;
 
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
+import io.ozone.om.home.Homes;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
 import io.ozone.om.state.Rows;
@@ -145,7 +146,14 @@ final class RowSums {
         private void bucket(String row, Bucket bucket) {
             total(Source.BUCKETS.name(), ONE);
             String id = Directories.areIn(bucket) ? DirectorySums.idInTree(row, Directories.root(bucket)) : row + "/";
-            directories.link(id, Rows.bucketsOf(bucket.getVolume()), bucket.getName(), sign);
+            String volume = Rows.bucketsOf(bucket.getVolume());
+            // Only the root group has the rows of volumes.
+            if (sign > 0
+                    && !directories.isLinked(volume)
+                    && !Homes.stateOf(rows).getName().equals(Homes.ROOT)) {
+                directories.link(volume, DirectorySums.ROOT, bucket.getVolume(), sign);
+            }
+            directories.link(id, volume, bucket.getName(), sign);
             if (isNearlyFull(bucket.getUsedBytes(), bucket.getSpaceQuota())
                     || isNearlyFull(bucket.getUsedNamespace(), bucket.getNamespaceQuota())) {
                 total(SumTables.NEARLY_FULL + row, ONE);

@@ -7,11 +7,12 @@ import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
+import io.ozone.om.home.Homes;
 import io.ozone.om.state.Rows;
+import io.ozone.wire.om.Home;
 import io.ozone.wire.recon.CopyProgress;
 import io.ozone.wire.recon.CopyProgressOrBuilder;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -64,6 +65,11 @@ public final class SummingStore implements AppliedStore {
                 .orElseGet(() -> CopyProgress.newBuilder()
                         .setTerm(store.applied().term())
                         .setIndex(store.applied().index()));
+        if (Homes.find(store.reader()).isPresent()
+                && !store.reader().contains(SumTables.PROGRESS, SumTables.PROGRESS_ROW)) {
+            ArrivingBuckets.noteAll(store.reader(), batch());
+            publish();
+        }
     }
 
     /** Whether the rows are of this cluster. A new store takes the first that it is asked about. */
@@ -99,6 +105,11 @@ public final class SummingStore implements AppliedStore {
 
     @Override
     public void commit(Tx tx, Applied at) {
+        open.own.forEach((place, value) -> {
+            if (value.orElse(null) instanceof Home home) {
+                ArrivingBuckets.noteChange(batch, (String) place.key, home);
+            }
+        });
         written.putAll(open.own);
         open = null;
         advance(at);
@@ -120,14 +131,8 @@ public final class SummingStore implements AppliedStore {
             return;
         }
         RowSums sums = new RowSums(batch);
-        for (RowSums.Side side : List.of(sums.subtracting(store.reader()), sums.adding())) {
-            for (Place<?, ?> place : written.keySet()) {
-                Source source = Source.of(place.table);
-                if (source != null && isCounted(source, (String) place.key)) {
-                    side.countIfPresent(source, (String) place.key);
-                }
-            }
-        }
+        countWritten(sums.subtracting(store.reader()), new ArrivingBuckets(store.reader()));
+        countWritten(sums.adding(), new ArrivingBuckets(batch));
         sums.write();
         batch.put(SumTables.PROGRESS, SumTables.PROGRESS_ROW, progress.build());
         // The store's own position only numbers the transactions, since counts are no entries of OM's log.
@@ -136,16 +141,31 @@ public final class SummingStore implements AppliedStore {
         written.clear();
     }
 
+    private void countWritten(RowSums.Side side, ArrivingBuckets arriving) {
+        for (Place<?, ?> place : written.keySet()) {
+            Source source = Source.of(place.table);
+            if (source != null
+                    && place.key instanceof String row
+                    && arriving.isCounted(source, row).orElseGet(() -> isCounted(source, row))) {
+                side.countIfPresent(source, row);
+            }
+        }
+    }
+
     /**
-     * Adds the next rows of the first count to the sums.
+     * Adds the next rows of the first count, or of a bucket that has arrived, to the sums.
      *
      * @return false when all were counted before
      */
     public boolean countMore(int limit) {
-        if (isComplete(progress)) {
-            return false;
-        }
         publish();
+        ArrivingBuckets arriving = new ArrivingBuckets(store.reader());
+        if (isComplete(progress)) {
+            var uncounted = arriving.findUncounted();
+            uncounted.ifPresent(walk -> arriving.countMore(batch(), walk.getKey(), walk.getValue(), limit));
+            publish();
+            return uncounted.isPresent();
+        }
         Source source = Source.numbered(progress.getCountedTables());
         RowSums sums = new RowSums(batch());
         RowSums.Side side = sums.adding();
@@ -153,7 +173,9 @@ public final class SummingStore implements AppliedStore {
         try (Cursor<String, ?> rows = store.reader().scan(source.table, null, progress.getCountedRow())) {
             for (; counted < limit && rows.next(); counted++) {
                 progress.setCountedRow(rows.key());
-                side.count(source, progress.getCountedRow(), rows.value());
+                if (arriving.isCounted(source, rows.key()).isEmpty()) {
+                    side.count(source, progress.getCountedRow(), rows.value());
+                }
             }
         }
         if (counted < limit) {

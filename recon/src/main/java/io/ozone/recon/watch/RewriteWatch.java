@@ -6,7 +6,7 @@ import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
-import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.copy.Copies;
 import io.ozone.wire.om.OmRewritesGrpc;
 import io.ozone.wire.om.RewriteStatus;
 import io.ozone.wire.om.RewriteStatusRequest;
@@ -19,9 +19,9 @@ public final class RewriteWatch {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final LeaderCalls leader;
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
 
-    public RewriteWatch(Channels channels, KnownPeers oms, NamespaceCopy namespace) {
+    public RewriteWatch(Channels channels, KnownPeers oms, Copies namespace) {
         this.leader =
                 new LeaderCalls("OM", channels, oms, RetryPolicy.growing(TIMEOUT, TIMEOUT), (waited, reason) -> {});
         this.namespace = namespace;
@@ -29,7 +29,7 @@ public final class RewriteWatch {
 
     /** Fails at once while OM is away, so that pages which wait for it don't take all of the console's threads. */
     public RewriteStatus status() {
-        String obstacle = namespace.status().obstacle();
+        String obstacle = namespace.statusOfRoot().obstacle();
         if (!obstacle.isEmpty()) {
             throw ErrorCode.NOT_READY.failure("%s", obstacle);
         }

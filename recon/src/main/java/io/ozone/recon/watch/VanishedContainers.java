@@ -1,7 +1,7 @@
 package io.ozone.recon.watch;
 
 import io.ozone.common.time.Clock;
-import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.copy.Copies;
 import io.ozone.wire.scm.ScmOverview;
 import java.time.Duration;
 import java.util.HashSet;
@@ -25,12 +25,12 @@ public final class VanishedContainers {
     /** A new replica may not be reported yet, and Recon may not have applied the deletion of the last key. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    private final NamespaceCopy namespace;
+    private final Copies namespace;
     private final Clock clock;
     /** By id, with the time at which each was first found. */
     private final NavigableMap<Long, Long> suspects = new TreeMap<>();
 
-    public VanishedContainers(NamespaceCopy namespace, Clock clock) {
+    public VanishedContainers(Copies namespace, Clock clock) {
         this.namespace = namespace;
         this.clock = clock;
     }
@@ -66,7 +66,7 @@ public final class VanishedContainers {
         return namespace
                 .tryRead(view -> ids.stream()
                         .collect(Collectors.toMap(
-                                id -> id, id -> view.inContainer(id).getCount())))
+                                id -> id, id -> view.whole().inContainer(id).getCount())))
                 .orElse(Map.of());
     }
 }

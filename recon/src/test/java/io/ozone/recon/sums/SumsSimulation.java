@@ -237,7 +237,7 @@ class SumsSimulation {
                         .contains(Optional.of(name.split("\0", -1)[0]))));
     }
 
-    private static <K, V> Map<K, V> all(Reader reader, Table<K, V> table, K prefix) {
+    static <K, V> Map<K, V> all(Reader reader, Table<K, V> table, K prefix) {
         Map<K, V> rows = new LinkedHashMap<>();
         try (Cursor<K, V> cursor = reader.scan(table, prefix, null)) {
             while (cursor.next()) {

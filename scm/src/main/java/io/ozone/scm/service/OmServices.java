@@ -187,12 +187,12 @@ public final class OmServices {
                 Stream.concat(own.stream(), replaced.stream()).toList();
         // A group has joined its family without keys, so it is no copy from before release 0.3.
         boolean unconfirmed = own.map(row -> row.getUnconfirmed() && !isPermitted(claim, row))
-                .orElse(!rows.isEmpty() && !claim.getEmpty() && !claim.getInFamily());
+                .orElse(!rows.isEmpty() && !claim.getEmpty() && claim.getPartners() == 0);
         OmServiceRow.Builder next = OmServiceRow.newBuilder()
                 .setService(claim.getService())
                 .setEpoch(claim.getEpoch())
                 .setOm(claim.getOm())
-                .setInFamily(claim.getInFamily())
+                .setPartners(claim.getPartners())
                 .setHeardMillis(clock.millis())
                 .setUnconfirmed(unconfirmed && replaced.isEmpty())
                 .addAllFormerServices(former.stream()

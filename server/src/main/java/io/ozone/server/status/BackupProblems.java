@@ -46,13 +46,15 @@ public final class BackupProblems {
                 "groups"));
     }
 
-    static List<Problem> of(BackupStatus status, Deployment deployment) {
+    /** @param oms "OM", or the {@linkplain GroupWatch#name name} of a further group */
+    static List<Problem> ofSwitches(BackupStatus status, String oms) {
         List<Problem> found = new ArrayList<>();
+        String where = oms.equals("OM") ? "" : " in the " + oms + " group";
         if (status.getReadOnly()) {
             found.add(new Problem(
                     Kind.READ_ONLY,
-                    "",
-                    "Writes are switched off",
+                    where,
+                    "Writes are switched off" + where,
                     "An administrator has made the namespace read-only",
                     "When the reason is gone, run 'ozone admin om readonly off'",
                     "groups"));
@@ -60,13 +62,18 @@ public final class BackupProblems {
         if (status.getRestoredMillis() > 0) {
             found.add(new Problem(
                     Kind.READ_ONLY,
-                    "restore",
-                    "A restore waits for its confirmation",
+                    "restore" + where,
+                    "A restore waits for its confirmation" + where,
                     "OM was restored to its state of " + Instant.ofEpochMilli(status.getRestoredMillis())
                             + ", and takes no writes",
                     "Check the keys, and run 'ozone admin restore confirm'",
                     "groups"));
         }
+        return found;
+    }
+
+    static List<Problem> of(BackupStatus status, Deployment deployment) {
+        List<Problem> found = ofSwitches(status, "OM");
         for (DeletionHold hold : status.getHoldsList()) {
             if (isOverdue(hold, status.getTimeMillis())) {
                 found.add(new Problem(

@@ -26,7 +26,8 @@ public final class ClusterProblems {
         DatanodeProblems datanodes = new DatanodeProblems(view);
         List<Problem> found = new ArrayList<>(datanodes.all());
         view.groups()
-                .forEach(group -> found.addAll(GroupProblems.of(group, view.deployment(), datanodes.silentNodes())));
+                .forEach(group -> found.addAll(GroupProblems.of(
+                        group, group.isOfPeers() ? view.deployment() : Deployment.DAEMONS, datanodes.silentNodes())));
         view.groups().forEach(group -> found.addAll(GroupProblems.ofCatchingUp(group, view)));
         GroupProblems.ofVersions(DaemonVersions.all(view.groups(), view.datanodes()))
                 .ifPresent(found::add);

@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * What was observed of a cluster. An empty part is unknown.
  *
- * @param groups of OM and of SCM
+ * @param groups of OM and of SCM, and then the further OM groups
  * @param datanodes from SCM's leader, or else those that another SCM has heard
  * @param redundancy its harms are those of the silent datanodes; its count also leaves out those that are not ready
  * @param marks which a daemon must have passed to count

@@ -51,7 +51,7 @@ public final class ClusterWatch {
     private final DatanodeWatch datanodes;
     private final Supplier<Optional<String>> recon;
     private final Clock clock;
-    /** What a leader has failed to tell at the last look. */
+    /** What a leader has failed to tell at the last look, and the switches of further OM groups. */
     private final List<Problem> gaps = new ArrayList<>();
 
     /** By address. A machine without power costs seconds at each question, so a status asks it once. */
@@ -99,17 +99,28 @@ public final class ClusterWatch {
         List<DatanodeInfo> known = overview.isPresent() ? overview.get().getDatanodesList() : askFollowers();
         datanodes.refresh(channels, known, silent);
         DatanodeWatch.Seen seen = datanodes.seen();
-        Optional<BackupStatus> backups = askLeader(
-                oms,
+        Optional<BackupStatus> backups = askBackups(oms);
+        List<GroupWatch> groups = new ArrayList<>(List.of(oms, scms));
+        for (GroupWatch group : oms.further()) {
+            refresh(group);
+            groups.add(group);
+            askBackups(group).ifPresent(status -> gaps.addAll(BackupProblems.ofSwitches(status, group.name())));
+        }
+
+        ClusterView view =
+                new ClusterView(groups, overview, known, seen, Optional.empty(), backups, marks, clock.millis());
+        Optional<Redundancy> redundancy =
+                overview.flatMap(any -> askLeader(scms, "the redundancy of the data", channel -> judge(view, channel)));
+        return new ClusterView(view.groups(), overview, known, seen, redundancy, backups, marks, view.nowMillis());
+    }
+
+    private Optional<BackupStatus> askBackups(GroupWatch group) {
+        return askLeader(
+                group,
                 "backups",
                 channel -> OmBackupsGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(Answers.TIMEOUT)
                         .getBackupStatus(BackupStatusRequest.getDefaultInstance()));
-        ClusterView view = new ClusterView(
-                List.of(oms, scms), overview, known, seen, Optional.empty(), backups, marks, clock.millis());
-        Optional<Redundancy> redundancy =
-                overview.flatMap(any -> askLeader(scms, "the redundancy of the data", channel -> judge(view, channel)));
-        return new ClusterView(view.groups(), overview, known, seen, redundancy, backups, marks, view.nowMillis());
     }
 
     /** A datanode that is not ready may still serve, so it lowers the count but causes no outage. */

@@ -123,9 +123,9 @@ final class DatanodeProblems {
 
     /** A missing leader or a failed disk makes nodes unready too, and is a problem of its own. */
     private void unready(DatanodeInfo node) {
-        boolean isExplained =
-                view.groups().stream().anyMatch(group -> group.leader().isEmpty())
-                        || node.getReport().getVolumesList().stream().allMatch(VolumeReport::getFailed);
+        boolean isExplained = view.groups().stream()
+                        .anyMatch(group -> group.isOfPeers() && group.leader().isEmpty())
+                || node.getReport().getVolumesList().stream().allMatch(VolumeReport::getFailed);
         view.findAbsence(node)
                 .filter(reason -> !isExplained)
                 .ifPresent(reason -> found.add(new Problem(

@@ -53,7 +53,7 @@ final class GroupProblems {
                 silent.isEmpty() ? "All members answer, and none is elected" : silent,
                 silent.isEmpty()
                         ? "If it lasts, check the network between the members"
-                        : "Clients continue when a majority is back. On these hosts, " + deployment.start(group.name())
+                        : "Clients continue when a majority is back. On these hosts, " + deployment.start(group.role())
                                 + ". If their disks are lost, see docs/operating/restoring.md",
                 "groups"));
     }
@@ -103,7 +103,7 @@ final class GroupProblems {
                         lag.map(text -> text + " and ").orElse("") + "does not answer",
                         member.failure() + ". " + majority(group),
                         "Stop no other " + group.name() + " now. On " + group.hostOf(member) + ", "
-                                + deployment.start(group.name())
+                                + deployment.start(group.role())
                                 + ". If it runs already, check its network, and restart it if it hangs. It catches up by itself"
                                 + (deployment == Deployment.NODES
                                         ? ". If it is gone for good, run 'ozone admin node remove "

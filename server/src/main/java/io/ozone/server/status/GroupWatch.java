@@ -10,6 +10,7 @@ import io.ozone.common.settings.ServiceNodes;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
+import io.ozone.wire.raft.FurtherGroup;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupRequest;
 import io.ozone.wire.raft.GroupStatus;
@@ -36,6 +37,7 @@ public final class GroupWatch {
     private static final int MOST_REMEMBERED = 10_000;
 
     private final String name;
+    private final String role;
     private final Clock clock;
     private final Supplier<Map<String, String>> addresses;
     private List<Seen> seen = List.of();
@@ -47,6 +49,7 @@ public final class GroupWatch {
     private final Map<String, String> hosts = new ConcurrentHashMap<>();
 
     private volatile Optional<OzoneException> refusal = Optional.empty();
+    private volatile Map<FurtherGroup, GroupWatch> further = Map.of();
     private volatile String followedId = "";
     private volatile List<DaemonVersions> versions = List.of();
 
@@ -100,13 +103,29 @@ public final class GroupWatch {
 
     /** @param addresses of the members that the settings list, by node id */
     GroupWatch(String name, Supplier<Map<String, String>> addresses, Clock clock) {
+        this(name, name, addresses, clock);
+    }
+
+    private GroupWatch(String name, String role, Supplier<Map<String, String>> addresses, Clock clock) {
         this.name = name;
+        this.role = role;
         this.clock = clock;
         this.addresses = addresses;
     }
 
     public static GroupWatch ofOm(Settings settings, Clock clock) {
         return of(ServiceNodes.Kind.OM, settings, OmEndpoints::namedOrLocal, clock);
+    }
+
+    private GroupWatch watchOf(FurtherGroup group) {
+        Map<String, String> listed = Maps.toMap(group.getEndpointsList(), address -> address);
+        return further.getOrDefault(
+                group, new GroupWatch("'" + group.getName() + "' " + role, role, () -> listed, clock));
+    }
+
+    /** The OM groups besides this root, as its members have last named them. The caller refreshes them. */
+    public List<GroupWatch> further() {
+        return List.copyOf(further.values());
     }
 
     public static GroupWatch ofScm(Settings settings, Clock clock) {
@@ -129,9 +148,19 @@ public final class GroupWatch {
                 clock);
     }
 
-    /** "OM" or "SCM". */
+    /** "OM" or "SCM", after the name of an OM group besides the root. */
     public String name() {
         return name;
+    }
+
+    /** "OM" or "SCM". */
+    String role() {
+        return role;
+    }
+
+    /** Whether the peers of a cluster of nodes run it. */
+    public boolean isOfPeers() {
+        return name.equals(role);
     }
 
     /** Empty before the first refresh. */
@@ -179,6 +208,13 @@ public final class GroupWatch {
             left += onHosts.get(needed);
         }
         return onHosts.size() - needed;
+    }
+
+    /** Whether the state of this group matters for a stop of the host. All hosts need the root and SCM. */
+    public boolean concerns(Predicate<String> isHost) {
+        return isOfPeers()
+                || !votersOn(isHost).isEmpty()
+                || members.stream().map(this::hostOf).anyMatch(isHost);
     }
 
     public List<GroupPeer> votersOn(String host) {
@@ -259,10 +295,14 @@ public final class GroupWatch {
                 .entrySet().stream()
                         .filter(answer -> answer.getValue().getHasLog())
                         .map(answer -> DaemonVersions.of(
-                                name, answer.getKey(), answer.getValue().getVersions()))
+                                role, answer.getKey(), answer.getValue().getVersions()))
                         .toList();
         leader.or(() -> answers.values().stream().max(Comparator.comparingLong(GroupStatus::getAppliedIndex)))
                 .ifPresent(status -> voters = status.getPeersList());
+        answers.values().stream()
+                .filter(status -> status.getFurtherGroupsCount() > 0)
+                .max(Comparator.comparingLong(GroupStatus::getAppliedIndex))
+                .ifPresent(status -> further = Maps.toMap(status.getFurtherGroupsList(), this::watchOf));
         List<Member> found = new ArrayList<>();
         for (Seen member : seen) {
             found.add(describe(member, answers.get(member.id), leader, failures.getOrDefault(member.id, "")));

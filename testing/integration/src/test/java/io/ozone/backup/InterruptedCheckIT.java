@@ -14,6 +14,7 @@ import io.ozone.om.state.Rows;
 import io.ozone.raft.storage.StoreFiles;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.backup.CheckProgress;
+import io.ozone.wire.raft.NewCheckpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -182,7 +183,7 @@ final class InterruptedCheckIT {
     @Test
     void aCheckpointThatIsBehindTheEpochOfScmFreesNothing() throws IOException {
         killAt("Reading keys");
-        changeProgress(progress -> progress.getWitnessedBuilder().setNumber(Long.MAX_VALUE));
+        changeProgress(progress -> progress.getWitnessedBuilder(0).setNumber(Long.MAX_VALUE));
 
         assertThatThrownBy(() -> check(true)).hasMessageContaining("No block is freed");
 
@@ -197,8 +198,11 @@ final class InterruptedCheckIT {
         killAt("Reading keys");
         assertThat(reports).contains("Listing blocks");
 
-        changeProgress(
-                progress -> progress.getCheckpointBuilder().getFilesBuilder().setIndex(Long.MAX_VALUE));
+        changeProgress(progress -> {
+            NewCheckpoint.Builder ahead = progress.getCheckpointsOrThrow("").toBuilder();
+            ahead.getFilesBuilder().setIndex(Long.MAX_VALUE);
+            progress.putCheckpoints("", ahead.build());
+        });
         check(false);
         assertThat(reports).contains("Listing blocks");
     }

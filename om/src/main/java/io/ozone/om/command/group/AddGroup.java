@@ -7,7 +7,6 @@ import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
 import io.ozone.om.home.BucketTables;
 import io.ozone.om.home.Homes;
-import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.state.Stamp;
@@ -21,10 +20,12 @@ import java.util.stream.Stream;
 
 /** Makes an unused OM service a group of a root. The root learns of it last, and both commands can be repeated. */
 public final class AddGroup {
+    /** Besides the root. SCM has a bit for each. */
+    private static final int MOST_GROUPS = Long.SIZE;
+
     private AddGroup() {}
 
     public static OmReply add(Tx tx, Stamp stamp, AddGroupCommand command) {
-        requireNoBackups(tx);
         GroupState.Builder state = Homes.stateOf(tx).toBuilder();
         if (state.getFamily() != 0 && state.getFamily() != command.getFamily()) {
             throw new Refusal(ErrorCode.ATOMIC_WRITE_CONFLICT, "Another group was added meanwhile; add this one again");
@@ -33,6 +34,10 @@ public final class AddGroup {
         groupIn(state, command.getGroup().getName())
                 .clearAddresses()
                 .addAllAddresses(command.getGroup().getAddressesList());
+        if (state.getOthersCount() > MOST_GROUPS) {
+            throw new Refusal(
+                    ErrorCode.INVALID_ARGUMENT, "A cluster has at most " + MOST_GROUPS + " groups besides the root");
+        }
         return store(tx, state);
     }
 
@@ -53,28 +58,22 @@ public final class AddGroup {
                     "These OMs are in use, so they can't become group " + command.getName()
                             + ". Name the addresses of a new OM service");
         }
-        requireNoBackups(tx);
         GroupState.Builder state = known.toBuilder().setName(command.getName()).setFamily(command.getFamily());
         groupIn(state, Homes.ROOT).clearAddresses().addAllAddresses(command.getRootAddressesList());
         return store(tx, state);
     }
 
     private static boolean isUsed(Reader rows) {
-        return Stream.of(BucketTables.OF_ROOT, BucketTables.BELOW_BUCKET, List.<Table<String, ?>>of(OmTables.HOMES))
+        return Stream.of(
+                        BucketTables.OF_ROOT,
+                        BucketTables.BELOW_BUCKET,
+                        List.<Table<String, ?>>of(OmTables.HOMES, OmTables.DELETION_HOLDS))
                 .flatMap(List::stream)
                 .anyMatch(table -> {
                     try (Cursor<String, ?> found = rows.scan(table, null, null)) {
                         return found.next();
                     }
                 });
-    }
-
-    /** Another group would free the blocks that a backup of this one needs. */
-    private static void requireNoBackups(Reader rows) {
-        if (!DeletionHolds.all(rows).isEmpty()) {
-            throw new Refusal(
-                    ErrorCode.NOT_IMPLEMENTED, "These OMs have a backup, which is not implemented for several groups");
-        }
     }
 
     static OmGroup.Builder groupIn(GroupState.Builder state, String name) {

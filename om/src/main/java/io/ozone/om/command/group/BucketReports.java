@@ -51,7 +51,7 @@ public final class BucketReports {
         }
         if (!isLate) {
             GroupState.Builder next = state.toBuilder();
-            AddGroup.groupIn(next, sender.getName()).clear().mergeFrom(sender);
+            AddGroup.groupIn(next, sender.getName()).clear().mergeFrom(sender).setUsed(known.getUsed());
             Homes.store(tx, next.build());
         }
         return OmReply.newBuilder().setRootNews(news).build();

@@ -8,6 +8,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.GroupState;
 import io.ozone.wire.om.Home;
 import io.ozone.wire.om.Move;
 import io.ozone.wire.om.MoveBucketCommand;
@@ -15,6 +16,7 @@ import io.ozone.wire.om.MoveStepCommand;
 import io.ozone.wire.om.NoteOldClientCommand;
 import io.ozone.wire.om.OmReply;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The root's record of a move. Its leader takes the steps. */
@@ -38,11 +40,20 @@ public final class MoveBucket {
         requireMovable(tx, row);
         Home home = Homes.homeOf(tx, row);
         String source = home.getRoute().getGroup();
+        if (running.filter(move -> move.hasOwner() && move.getOwner().equals(move.getSource()))
+                .isPresent()) {
+            throw refusal("The last move of bucket " + row + " was given up, and has not ended in all groups yet");
+        }
         if (running.isPresent() && !running.get().getTarget().equals(target)) {
             throw refusal("Bucket " + row + " is still moving to "
                     + Homes.describe(running.get().getTarget()));
         }
         if (running.isEmpty() && !source.equals(target)) {
+            Homes.findBackupWithout(tx, target).ifPresent(id -> {
+                throw refusal(("Backup %s has no checkpoint of group %s yet. Move the bucket when 'ozone backup' has"
+                                + " run, or give that backup up with 'ozone backup release %1$s'")
+                        .formatted(id, target));
+            });
             long usedMillis = Math.max(command.getOldClientMillis(), home.getOldClientMillis());
             boolean cutsOff =
                     source.equals(Homes.ROOT) && usedMillis > 0 && stamp.timeMillis() - usedMillis < OLD_CLIENT_MILLIS;
@@ -63,6 +74,11 @@ public final class MoveBucket {
     }
 
     private static void begin(Tx tx, Stamp stamp, Move.Builder move) {
+        if (!move.getTarget().equals(Homes.ROOT)) {
+            GroupState.Builder state = Homes.stateOf(tx).toBuilder();
+            AddGroup.groupIn(state, move.getTarget()).setUsed(true);
+            Homes.store(tx, state.build());
+        }
         tx.put(OmTables.MOVES, move.getBucket(), move.setNumber(stamp.index()).build());
     }
 
@@ -88,6 +104,12 @@ public final class MoveBucket {
                     OmTables.MOVES,
                     move.getBucket(),
                     move.toBuilder().setOwner(owner).setFailure(failure).build());
+            if (owner.equals(move.getTarget())) {
+                GroupState state = Homes.stateOf(tx);
+                Homes.store(
+                        tx,
+                        state.toBuilder().setHandovers(state.getHandovers() + 1).build());
+            }
         }
     }
 
@@ -97,11 +119,20 @@ public final class MoveBucket {
                 .filter(move -> move.getNumber() == sent.getNumber())
                 .ifPresent(move -> {
                     if (command.getStep() == MoveStepCommand.Step.END) {
-                        tx.delete(OmTables.MOVES, move.getBucket());
+                        end(tx, move);
                     } else {
                         decide(tx, move, sent.getOwner(), sent.getFailure());
                     }
                 });
+    }
+
+    private static void end(Tx tx, Move move) {
+        Home.Builder home = Homes.homeOf(tx, move.getBucket()).toBuilder();
+        for (String group : List.of(move.getSource(), move.getTarget())) {
+            home.putLastMoves(group, group.equals(move.getOwner()) ? move.getNumber() : -move.getNumber());
+        }
+        tx.put(OmTables.HOMES, move.getBucket(), home.build());
+        tx.delete(OmTables.MOVES, move.getBucket());
     }
 
     static void requireMovable(Reader stored, String row) {

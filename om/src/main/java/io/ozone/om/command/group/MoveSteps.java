@@ -99,6 +99,7 @@ public final class MoveSteps {
         return Home.newBuilder()
                 .setRoute(home.getRoute())
                 .setOldClientMillis(home.getOldClientMillis())
+                .putAllLastMoves(home.getLastMovesMap())
                 .setMove(move.getNumber())
                 .setPhase(phase);
     }
@@ -118,7 +119,7 @@ public final class MoveSteps {
         MoveBucket.requireMovable(tx, row);
         // The pass would end without the bucket's keys.
         if (Passes.running(tx).stream().anyMatch(pass -> pass.getName().equals(Passes.PROTECT))) {
-            throw refusal("Keys with one replica are still getting further ones; see 'ozone admin rewriter status'");
+            throw refusal("Keys with one replica are still getting further ones; see 'ozone admin rewrite status'");
         }
     }
 

@@ -5,11 +5,13 @@ import io.ozone.backup.Backup;
 import io.ozone.backup.BackupSettings;
 import io.ozone.backup.ClusterCalls;
 import io.ozone.backup.Group;
+import io.ozone.backup.History;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.backup.Replay;
 import io.ozone.backup.Restore;
 import io.ozone.backup.Steps;
 import io.ozone.backup.Verification;
+import io.ozone.client.OmGroups;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
@@ -27,12 +29,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** A backup that runs through all faults, and a restore from it at the end. */
 final class Backups {
     private static final String KEY = "5f0c9d2e7b41a8366e1d4c0b9a7f3e28";
+
+    private static final int MOST_ATTEMPTS = 12;
 
     private final Cluster cluster;
     private final Ledger ledger;
@@ -125,20 +131,70 @@ final class Backups {
         stop();
         machine.settleDisks();
         Verification.of(archive(), Steps.QUIET).problems().forEach(problem -> journal.violation("%s", problem));
-        firstMillis = archive().histories(Group.OM).stream()
-                .flatMap(history -> history.checkpoints().stream())
-                .mapToLong(CheckpointName::millis)
-                .min()
+        firstMillis = groups().stream()
+                .mapToLong(group -> historiesOf(group).stream()
+                        .flatMap(history -> history.checkpoints().stream())
+                        .mapToLong(CheckpointName::millis)
+                        .min()
+                        .orElseThrow())
+                .max()
                 .orElseThrow();
         return Optional.empty();
     }
 
-    /** Erases all OMs, in half of the seeds also all SCMs, and restores them to some time. */
-    void restore() {
-        // With a wrong clock, the times in the log are not those of the ledger.
-        boolean newest = cluster.plan.faults().contains(Fault.CLOCK_JUMP) || random.nextInt(4) == 0;
-        long until = newest ? Replay.NEWEST : random.nextLong(firstMillis, lastMillis + 1);
+    private List<String> groups() {
+        return Stream.concat(Stream.of(OmGroups.ROOT), cluster.plan.otherGroups().stream())
+                .toList();
+    }
+
+    private List<History> historiesOf(String group) {
+        return archive().ofGroup(group).histories(Group.OM);
+    }
+
+    /**
+     * Erases all OMs, in half of the seeds also all SCMs, and restores them to some time.
+     *
+     * @param stepMillis the times of the steps of moves
+     * @param fits waits for the daemons, and says whether the restored groups could be confirmed
+     */
+    void restore(List<Long> stepMillis, BooleanSupplier fits) {
         boolean withScm = random.nextBoolean();
+        // After a gap in the log, a new history begins, and the backup lacks the states in between.
+        boolean gapless = groups().stream().allMatch(group -> historiesOf(group).size() == 1);
+        boolean hasGroups = groups().size() > 1;
+        // With a wrong clock, the times in the log are not those of the ledger.
+        boolean newest =
+                cluster.plan.faults().contains(Fault.CLOCK_JUMP) || random.nextInt(4) == 0 || (hasGroups && !gapless);
+        long until = newest ? Replay.NEWEST : random.nextLong(firstMillis, lastMillis + 1);
+        List<Long> duringMoves = stepMillis.stream()
+                .filter(millis -> firstMillis <= millis && millis <= lastMillis)
+                .toList();
+        if (!newest && !duringMoves.isEmpty()) {
+            until = duringMoves.get(random.nextInt(duringMoves.size()));
+            journal.count("restores into a move");
+        }
+        long reached = restoreAll(until, withScm, gapless);
+        for (int attempts = 1; hasGroups && !fits.getAsBoolean() && journal.isClean(); attempts++) {
+            journal.count("restores that were not confirmed");
+            if (newest || duringMoves.isEmpty() || attempts == MOST_ATTEMPTS) {
+                journal.violation("the restored groups don't fit together");
+            }
+            until = random.nextLong(firstMillis, lastMillis + 1);
+            reached = restoreAll(until, false, gapless);
+        }
+        // Faults may destroy more of a block that no key has than its replication tolerates.
+        Predicate<Ledger.BlockName> isSafe = block -> !cluster.plan.severe()
+                // The key may have had other blocks at that time.
+                && !(cluster.plan.rewrites() ? destruction.hasEverHitAny() : destruction.hasEverHit(block.container()))
+                && !cluster.mayBeBack.contains(block.container());
+        long millis = newest ? Long.MAX_VALUE : gapless ? until : reached;
+        ledger.rewind(millis, isSafe);
+        snapshots.rewind(millis, isSafe);
+    }
+
+    /** Returns the time that the root has reached. */
+    private long restoreAll(long until, boolean withScm, boolean gapless) {
+        boolean newest = until == Replay.NEWEST;
         List<Daemon> lost = cluster.daemons.stream()
                 .filter(daemon -> daemon.role == Role.OM || (withScm && daemon.role == Role.SCM))
                 .toList();
@@ -154,8 +210,9 @@ final class Backups {
             restore(cluster.all(Role.SCM).get(0), Restore::scm);
         }
         long reached = restore(cluster.all(Role.OM).get(0), restore -> restore.om(until));
-        // After a gap in the log, a new history begins, and the backup lacks the states in between.
-        boolean gapless = archive().histories(Group.OM).size() == 1;
+        cluster.plan
+                .otherGroups()
+                .forEach(group -> restore(cluster.omsOf(group).getFirst(), restore -> restore.om(until)));
         // A restore reports the last time that the log shows, up to the wanted one.
         long stored = archive().histories(Group.OM).stream()
                 .flatMap(history -> history.segments().stream())
@@ -166,15 +223,8 @@ final class Backups {
         if (!newest && (reached > until || (gapless && reached < stored))) {
             journal.violation("the restore has reached %s", Instant.ofEpochMilli(reached));
         }
-        // Faults may destroy more of a block that no key has than its replication tolerates.
-        Predicate<Ledger.BlockName> isSafe = block -> !cluster.plan.severe()
-                // The key may have had other blocks at that time.
-                && !(cluster.plan.rewrites() ? destruction.hasEverHitAny() : destruction.hasEverHit(block.container()))
-                && !cluster.mayBeBack.contains(block.container());
-        long millis = newest ? Long.MAX_VALUE : gapless ? until : reached;
-        ledger.rewind(millis, isSafe);
-        snapshots.rewind(millis, isSafe);
         lost.forEach(Daemon::start);
+        return reached;
     }
 
     private long restore(Daemon daemon, ToLongFunction<Restore> action) {
@@ -192,6 +242,20 @@ final class Backups {
                 .join();
         command.kill();
         return millis;
+    }
+
+    /** Whether the last confirmation was refused, because a bucket was moving at the restored time. */
+    boolean isRefused;
+
+    Optional<String> tryToConfirm() {
+        isRefused = false;
+        try {
+            return confirm();
+        } catch (OzoneException e) {
+            journal.note("%s", e.getMessage());
+            isRefused = String.valueOf(e.getMessage()).contains("don't fit together");
+            return isRefused ? Optional.empty() : Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 
     Optional<String> confirm() {

@@ -5,6 +5,7 @@ import io.ozone.client.OmGroups;
 import io.ozone.client.OzoneClient;
 import io.ozone.simulation.runtime.SimulatedProcess;
 import io.ozone.wire.om.BucketPlace;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -18,6 +19,9 @@ final class Moves {
     private final Journal journal;
     private OzoneClient client;
 
+    /** When the root has sent steps, by its clock. */
+    final List<Long> stepMillis = new ArrayList<>();
+
     /** How many steps of moves pass until the next fault; negative = none is due. */
     private int stepsUntilFault = -1;
 
@@ -28,6 +32,7 @@ final class Moves {
         this.journal = cluster.journal;
         SimulatedProcess script = SimulatedProcess.current();
         moments.onMoveStep(step -> {
+            stepMillis.add(System.currentTimeMillis());
             if (stepsUntilFault-- == 0) {
                 script.execute(() -> hit(step));
             }

@@ -112,8 +112,7 @@ record Plan(
         if (plan.rewrites) {
             plan.addRewrites(random);
         }
-        // Backups are not implemented for several groups.
-        if (!plan.beginsAtOldestVersion() && !plan.faults.contains(Fault.DISTURBED_BACKUP) && random.nextBoolean()) {
+        if (!plan.beginsAtOldestVersion() && random.nextBoolean()) {
             plan.otherGroups.addAll(oms == 1 && random.nextBoolean() ? List.of("second", "third") : List.of("second"));
         }
         return plan;

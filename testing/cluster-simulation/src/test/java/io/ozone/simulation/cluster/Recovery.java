@@ -133,16 +133,21 @@ final class Recovery {
     }
 
     /** A restore gives the keys of its time, and new writes and the deletions of garbage harm none of them. */
-    void checkRestore(Backups backups) {
+    void checkRestore(Backups backups, Moves moves) {
         long now = System.currentTimeMillis();
         await("the backup is current", () -> backups.stopAfter(now));
         if (!journal.isClean()) {
             return;
         }
-        backups.restore();
+        backups.restore(moves.stepMillis, () -> {
+            await("all daemons run again", this::findMissingDaemon);
+            await("the restored groups are compared", backups::tryToConfirm);
+            return !backups.isRefused;
+        });
         await("all daemons run again", this::findMissingDaemon);
         await("the restored keys can be read", this::readAllKeys);
         await("the restore is confirmed", backups::confirm);
+        await("the restored moves have ended", moves::findUnfinished);
         await("the restored keys can be read after that", this::findUnreadableKey);
 
         for (Replication replication : cluster.plan.replications()) {

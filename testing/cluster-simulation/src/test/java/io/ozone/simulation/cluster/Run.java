@@ -167,7 +167,7 @@ public final class Run {
                     new Recovery(cluster, ledger, snapshots, reader, auditor, operator, mistakes, destruction);
             recovery.check(logs, rewrites, moves);
             if (backups.isPlanned()) {
-                recovery.checkRestore(backups);
+                recovery.checkRestore(backups, moves);
             }
         } finally {
             programs.forEach(SimulatedProcess::kill);

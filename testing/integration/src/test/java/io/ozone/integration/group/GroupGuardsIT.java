@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.ozone.backup.BlockCheck;
-import io.ozone.backup.ClusterCalls;
-import io.ozone.backup.Steps;
 import io.ozone.client.BucketOptions;
 import io.ozone.client.OmGroups;
 import io.ozone.client.OzoneClient;
@@ -18,10 +15,11 @@ import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.acl.AclText;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
+import io.ozone.common.settings.Settings;
+import io.ozone.harness.Invocation;
 import io.ozone.harness.cluster.ReconClient;
 import io.ozone.om.OmServer;
 import io.ozone.om.home.Homes;
-import io.ozone.wire.BlockId;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.GroupRowsRequest;
@@ -144,26 +142,45 @@ final class GroupGuardsIT {
     }
 
     @Test
-    void noToolTakesTheKeysOfTheRootForAllKeys() {
+    void theToolsSeeAllGroups() {
         start(EmbeddedCluster.Builder::withRecon);
-        client.bucket(V, B).put("key", ByteString.copyFromUtf8("content"), PutOptions.DEFAULT);
-        BlockCheck.Findings none = new BlockCheck.Findings() {
-            @Override
-            public void unreadable(String name, BlockId block) {}
-
-            @Override
-            public void orphaned(BlockId block) {}
-        };
-        try (ClusterCalls calls = new ClusterCalls(cluster.clientSettings())) {
-            BlockCheck check = new BlockCheck(cluster.clientSettings(), calls, Steps.QUIET, none);
-            assertThatThrownBy(() -> check.run(Files.createDirectory(directory.resolve("check")), false))
-                    .hasMessageContaining("not implemented for several OM groups");
-        }
+        client.bucket(V, B).put("a/key", ByteString.copyFromUtf8("content"), PutOptions.DEFAULT);
+        Settings settings = cluster.clientSettings();
         ReconClient recon = new ReconClient(cluster.address("recon.http"));
+
+        for (String group : List.of("root", "second")) {
+            assertThat(Invocation.output(settings, "admin bucket move volume/bucket " + group))
+                    .contains("is in group " + group);
+            await().atMost(LONGEST_WAIT).untilAsserted(() -> {
+                assertThat(recon.get("/containers/1/keys").toString()).contains("a/key");
+                assertThat(recon.get("/namespace/usage?path=/").get("size").asLong())
+                        .isEqualTo(7);
+                assertThat(recon.get("/namespace/usage?path=/volume/bucket/a")
+                                .get("size")
+                                .asLong())
+                        .isEqualTo(7);
+                assertThat(recon.get("/groups").toString()).contains("'second' OM");
+            });
+        }
+        assertThat(Invocation.output(settings, "admin om group list"))
+                .containsPattern("second +1 +\\d+ .*" + second.om().address());
+        assertThat(Invocation.output(settings, "admin upgrade status"))
+                .contains(second.om().address());
+        assertThat(Invocation.output(settings, "admin rewrite pause")).contains("In OM group second");
+        assertThat(Invocation.of(settings, "status").out()).contains("'second' OM leader");
+        assertThat(Invocation.of(settings, "admin bucket where volume/other").err())
+                .contains("There is no bucket");
+
+        second.close();
+        Invocation status = Invocation.of(settings, "status");
+        assertThat(status.out()).contains("No 'second' OM leads");
+        assertThat(status.exitCode()).isEqualTo(2);
+        assertThat(Invocation.output(settings, "admin bucket where volume/bucket"))
+                .contains("is in group second");
         await().atMost(LONGEST_WAIT)
                 .untilAsserted(
                         () -> assertThat(recon.send("/api/v1/containers/1/keys").body())
-                                .contains("other OM groups"));
+                                .contains("In OM group second"));
     }
 
     private static void copy(Path from, Path to) throws IOException {

@@ -26,8 +26,6 @@ import io.ozone.common.rpc.Rpc;
 import io.ozone.om.OmServer;
 import io.ozone.om.state.Quotas;
 import io.ozone.wire.om.BucketLayout;
-import io.ozone.wire.om.HoldDeletionsCommand;
-import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmGroup;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.OzoneManagerGrpc;
@@ -336,7 +334,7 @@ final class OmGroupsIT {
     }
 
     @Test
-    void whatWouldMissAGroupOrMixTwoNamespacesIsRefused() {
+    void whatWouldMixTwoNamespacesIsRefused() {
         for (String name : List.of("third", "fourth")) {
             for (OmServer om : List.of(cluster.om(), second.om())) {
                 assertFails(ErrorCode.INVALID_STATE, () -> client.omGroups().add(name, List.of(om.address())));
@@ -345,15 +343,8 @@ final class OmGroupsIT {
         client.omGroups().add("second", List.of(second.om().address()));
         assertThat(client.omGroups().list()).extracting(OmGroup::getName).containsExactly("second", "third");
         try (OzoneClient misled = OzoneClient.connect(
-                        cluster.clientSettings(), List.of(second.om().address()), "ann");
-                Channels channels = new Channels()) {
+                cluster.clientSettings(), List.of(second.om().address()), "ann")) {
             assertFails(ErrorCode.CONFIGURATION, () -> misled.createVolume("other", VolumeOptions.DEFAULT));
-            HoldDeletionsCommand.Builder hold = HoldDeletionsCommand.newBuilder();
-            hold.getHoldBuilder().setId("backup");
-            assertThatThrownBy(() -> OmBackupsGrpc.newBlockingStub(
-                                    channels.to(cluster.om().address()))
-                            .holdDeletions(hold.build()))
-                    .hasMessageContaining("not implemented");
         }
     }
 }

@@ -9,14 +9,17 @@ import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.time.Clock;
 import io.ozone.harness.Invocation;
 import io.ozone.harness.cluster.ReconClient;
 import io.ozone.kv.Applied;
+import io.ozone.kv.Snapshot;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.copy.OmFeed;
 import io.ozone.recon.copy.WriteLoad;
+import io.ozone.recon.sums.NamespaceView;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.raft.CheckpointRead;
 import io.ozone.wire.raft.LogFeedGrpc;
@@ -29,8 +32,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -295,12 +300,23 @@ final class ReconIT {
         }
     }
 
+    /** Empty while the copy is not whole. */
+    static <T> Optional<T> tryRead(NamespaceCopy copy, Function<NamespaceView, T> query) {
+        try (Snapshot rows = copy.snapshot()) {
+            return Optional.of(query.apply(new NamespaceView(rows)));
+        } catch (OzoneException e) {
+            return Optional.empty();
+        }
+    }
+
     private static void awaitKeys(NamespaceCopy copy, String path, long keys) {
         Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             copy.step();
-            assertThat(copy.tryRead(view -> view.directory(path)
-                            .map(found -> found.amount().getCount())
-                            .orElse(0L)))
+            assertThat(tryRead(
+                            copy,
+                            view -> view.directory(path)
+                                    .map(found -> found.amount().getCount())
+                                    .orElse(0L)))
                     .contains(keys);
         });
     }

@@ -184,9 +184,11 @@ final class ReconResumeIT {
     private static void awaitKeys(NamespaceCopy copy, String bucket) {
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
             copy.step();
-            return copy.tryRead(view -> view.directory("/v1/" + bucket)
-                            .filter(found -> found.amount().getCount() == KEYS)
-                            .isPresent())
+            return ReconIT.tryRead(
+                            copy,
+                            view -> view.directory("/v1/" + bucket)
+                                    .filter(found -> found.amount().getCount() == KEYS)
+                                    .isPresent())
                     .orElse(false);
         });
     }
