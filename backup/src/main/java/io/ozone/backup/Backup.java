@@ -56,22 +56,38 @@ public final class Backup implements AutoCloseable {
 
     /** Deletes the holds of a stopped backup. The root's goes last, so that a failed command can be repeated. */
     public static void release(Settings settings, String id) {
-        ReleaseHoldCommand command = ReleaseHoldCommand.newBuilder().setId(id).build();
-        try (ClusterCalls root = new ClusterCalls(settings)) {
+        try (OpenParts parts = new OpenParts()) {
+            ClusterCalls root = parts.add(new ClusterCalls(settings));
             BackupStatus status = root.statusOfRoot();
+            List<ClusterCalls> holders = new ArrayList<>();
+            for (OmGroup group : status.getGroups().getOthersList()) {
+                ClusterCalls other = parts.add(new ClusterCalls(settings, group::getAddressesList));
+                if (hasHold(other, group, id)) {
+                    holders.add(other);
+                }
+            }
             // The root refuses while a process writes the backup, which may have lost only another group's lease.
             boolean isWritten = status.getHoldsList().stream()
                     .anyMatch(hold -> hold.getId().equals(id) && hold.getWriterUntilMillis() > status.getTimeMillis());
-            for (OmGroup group :
-                    isWritten ? List.<OmGroup>of() : status.getGroups().getOthersList()) {
-                try (ClusterCalls other = new ClusterCalls(settings, group::getAddressesList)) {
-                    if (other.status().getHoldsList().stream()
-                            .anyMatch(hold -> hold.getId().equals(id))) {
-                        other.om(stub -> stub.releaseHold(command));
-                    }
-                }
+            holders.add(isWritten ? 0 : holders.size(), root);
+            holders.forEach(holder -> holder.om(stub ->
+                    stub.releaseHold(ReleaseHoldCommand.newBuilder().setId(id).build())));
+        }
+    }
+
+    /** A group that has never had a bucket holds no block, so it need not answer. */
+    private static boolean hasHold(ClusterCalls calls, OmGroup group, String id) {
+        try {
+            return calls.status().getHoldsList().stream()
+                    .anyMatch(hold -> hold.getId().equals(id));
+        } catch (OzoneException e) {
+            if (group.getUsed()) {
+                throw e.code()
+                        .failure(
+                                "No hold is released, because OM group %s does not answer: %s",
+                                group.getName(), e.getMessage());
             }
-            root.om(stub -> stub.releaseHold(command));
+            return false;
         }
     }
 
@@ -102,10 +118,7 @@ public final class Backup implements AutoCloseable {
         forEachOther(group -> Optional.ofNullable(others.get(group))
                 .orElseGet(() -> begin(group))
                 .update(full));
-        if (!others.isEmpty()) {
-            others.values().forEach(ServiceBackup::expireAgain);
-            root().expireAgain();
-        }
+        root().noteProgress();
         return Math.min(millis, earliestOfOthers(ServiceBackup::completeMillis));
     }
 
@@ -151,14 +164,31 @@ public final class Backup implements AutoCloseable {
         return ErrorCode.NOT_READY.failure("The backup was stopped");
     }
 
-    /** A group that has never had a bucket fits any time of the others. */
+    /**
+     * By the files, because a full destination needs its expiry before any group is current again. A group that has
+     * never had a bucket fits any time of the others.
+     */
     private long sharedMillis() {
-        return root().info().getGroups().getOthersList().stream()
+        List<String> used = root().info().getGroups().getOthersList().stream()
                 .filter(OmGroup::getUsed)
-                .map(group -> others.get(group.getName()))
-                .mapToLong(backup -> backup == null ? 0 : Math.min(backup.completeMillis(), root().completeMillis()))
-                .min()
-                .orElse(Long.MAX_VALUE);
+                .map(OmGroup::getName)
+                .toList();
+        return used.isEmpty()
+                ? Long.MAX_VALUE
+                : used.stream().mapToLong(this::storedMillis).reduce(storedMillis(Homes.ROOT), Math::min);
+    }
+
+    /** A group without a checkpoint has no time to keep. If its files can't be listed, all times are kept. */
+    private long storedMillis(String group) {
+        try {
+            return archive.ofGroup(group).histories(Group.OM).stream()
+                    .filter(history -> !history.checkpoints().isEmpty())
+                    .mapToLong(History::endMillis)
+                    .max()
+                    .orElse(Long.MAX_VALUE);
+        } catch (OzoneException e) {
+            return 0;
+        }
     }
 
     /** 0 while a group has no backup. */

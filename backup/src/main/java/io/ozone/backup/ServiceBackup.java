@@ -248,12 +248,6 @@ final class ServiceBackup implements AutoCloseable {
         }
     }
 
-    /** When the other groups have become current after this one. */
-    synchronized void expireAgain() {
-        toExpire.add(Group.OM);
-        expire();
-    }
-
     private void expire() {
         for (Group group : List.copyOf(toExpire)) {
             expiry.run(group);
@@ -280,7 +274,7 @@ final class ServiceBackup implements AutoCloseable {
     }
 
     /** For the next renewal of the hold. */
-    private void noteProgress() {
+    void noteProgress() {
         hold.backedUp(Math.min(completeMillis(), subject.othersMillis.getAsLong()));
     }
 

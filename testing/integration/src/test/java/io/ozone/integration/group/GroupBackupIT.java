@@ -168,6 +168,8 @@ final class GroupBackupIT {
 
         Files.delete(files);
         Files.move(directory.resolve("aside"), files);
+        // The root's files expire before the group is current.
+        backUp();
         backUp();
         assertThat(archive().histories(Group.OM).getFirst().checkpoints()).doesNotContainAnyElementsOf(shared);
     }
